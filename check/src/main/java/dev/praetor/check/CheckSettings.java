@@ -13,6 +13,7 @@ import java.util.function.Supplier;
  * @param deregisterIntervalMinimum the minimum time a check must be critical before its service is deregistered;
  *     default one minute
  * @param reapInterval how often to look for services to deregister; default 30 seconds
+ * @param earlyProbes whether checks also run when they are new and when their local ports change; default true
  * @param tls called for each TLS connection that a check opens
  */
 public record CheckSettings(
@@ -22,10 +23,11 @@ public record CheckSettings(
         boolean discardOutput,
         Duration deregisterIntervalMinimum,
         Duration reapInterval,
+        boolean earlyProbes,
         Supplier<CheckTls> tls) {
 
     public static final CheckSettings DEFAULTS = new CheckSettings(
-            false, false, 4096, false, Duration.ofMinutes(1), Duration.ofSeconds(30), () -> CheckTls.PLAIN);
+            false, false, 4096, false, Duration.ofMinutes(1), Duration.ofSeconds(30), true, () -> CheckTls.PLAIN);
 
     /** Returns a check's output limit in bytes. */
     public int outputMaximum(Probe probe) {

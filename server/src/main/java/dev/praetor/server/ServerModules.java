@@ -75,7 +75,7 @@ final class ServerModules {
         sessions = new SessionModule(tools.clock(), tools.timers());
         heartbeats = new HeartbeatModule(settings.datacenter(), tools);
         history = new HistoryModule(settings, tools);
-        probes = new ProbeModule(agentless, tools.clock(), tools.timers());
+        probes = new ProbeModule(agentless, tools.clock(), tools.timers(), tools.random());
         peering = new PeeringModule(extensions.peeringEnabled(), extensions.peerStreams());
         replicas = new ReplicaModule(tools);
         GatewayModule gateways = new GatewayModule();

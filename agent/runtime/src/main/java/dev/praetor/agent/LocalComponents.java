@@ -283,6 +283,16 @@ public final class LocalComponents implements AutoCloseable {
         checks.discardOutput(discard);
     }
 
+    /** Leaves the checks to their regular schedule from now on. */
+    void stopWatchingPorts() {
+        checks.stopWatchingPorts();
+    }
+
+    /** Returns the number of checks whose local ports are being watched. */
+    int watchedChecks() {
+        return checks.watched();
+    }
+
     /** Lets a change be saved and synced in the background. */
     private static void ignore(@Nullable Reply<Done> reply) {
         if (reply != null) {

@@ -35,6 +35,8 @@ final class LocalModule {
 
     static LocalComponents install(AgentContext agent, ApiModule http) {
         LocalComponents local = create(agent);
+        agent.metrics.collector(
+                () -> agent.metrics.gauge("praetor.checks.watched").set(local.watchedChecks()));
         agent.tokens.onChange(local::tokensChanged);
         ClusterApi cluster = AgentlessApiModule.install(agent, http.api());
         agent.localApi.complete(local.api(cluster, http.guard()));
@@ -64,6 +66,8 @@ final class LocalModule {
                 local.discardOutput(changed.get(ServiceKeys.DISCARD_CHECK_OUTPUT));
             };
         });
+        // A check on one of the agent's own ports must not fail because the agent closes it.
+        agent.lifecycle.onStop(Stop.DRAIN, local::stopWatchingPorts);
         agent.lifecycle.onStop(Stop.JOBS, local::close);
         installCoordinates(agent, http.api());
         return local;
@@ -80,6 +84,7 @@ final class LocalModule {
                         agent.config.get(ServiceKeys.DISCARD_CHECK_OUTPUT),
                         TestSpeedup.shorten(CheckSettings.DEFAULTS.deregisterIntervalMinimum()),
                         TestSpeedup.shorten(CheckSettings.DEFAULTS.reapInterval()),
+                        !agent.config.get(ServiceKeys.DISABLE_EARLY_PROBES),
                         agent.tls::checks),
                 new SyncSettings(
                         TestSpeedup.extend(SyncSettings.DEFAULTS.interval()),

@@ -26,7 +26,7 @@ import org.xbill.DNS.Type;
 /**
  * Runs 200 services with HTTP checks on one agent. An instance that dies or hangs must disappear from health and DNS
  * responses (semantics.md 5.1, 5.2). It reports how long that took, and the agent's CPU usage. A busy machine delays the
- * probes, so {@code PeriodicCheckTest} checks their schedule with a manual clock.
+ * probes, so {@code CheckScheduleTest} checks their schedule with a manual clock.
  */
 @Tag("slow")
 final class DeadInstancesTest {

@@ -23,7 +23,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -47,10 +49,10 @@ final class PlannedRestartTest {
 
     @Test
     void bothKindsOfAgentKeepTheirServicesAndLocks() throws IOException {
-        AtomicInteger probes = new AtomicInteger();
+        Set<String> probed = ConcurrentHashMap.newKeySet();
         HttpServer application = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         application.createContext("/", exchange -> {
-            probes.incrementAndGet();
+            probed.add(exchange.getRequestURI().getQuery());
             exchange.sendResponseHeaders(200, -1);
             exchange.close();
         });
@@ -59,30 +61,33 @@ final class PlannedRestartTest {
             cluster.init("heartbeat_timeout = \"10s\"");
             token = Files.readString(cluster.file(EnrolledCluster.FIRST, "management.token"))
                     .strip();
-            String configured = """
-                service {
-                  name = "web"
-                  token = "%s"
-                  check { id = "probe", http = "http://127.0.0.1:%d/", interval = "1000h", timeout = "1m", status = "passing" }
-                }
-                %s
-                """.formatted(token, application.getAddress().getPort(), LONG_HOLD);
-            cluster.join(BEATING, false, configured + "gossip_lan { enabled = false }");
-            cluster.join(GOSSIPING, false, configured);
+            UnaryOperator<String> configured =
+                    node -> """
+                        service {
+                          name = "web"
+                          token = "%s"
+                          check { id = "probe", http = "http://127.0.0.1:%d/?%s", interval = "1000h", timeout = "1m", status = "passing" }
+                        }
+                        %s
+                        """.formatted(token, application.getAddress().getPort(), node, LONG_HOLD);
+            cluster.join(BEATING, false, configured.apply(BEATING) + "gossip_lan { enabled = false }");
+            cluster.join(GOSSIPING, false, configured.apply(GOSSIPING));
             TestAgent server = cluster.agent(EnrolledCluster.FIRST);
             CLIENTS.forEach(node -> registerAndLock(cluster.agent(node), node));
             await().until(() -> count(server, "health/service/web?passing", "\"Service\":\"web\"") == 4);
 
-            // The first start after a restart gives the probes an output, so only the second must change nothing.
+            // The second restart begins with saved results, and must change nothing.
             restart(cluster, () -> {});
             await().until(() -> count(server, "health/checks/web", "200 OK") == 2);
             String index = healthIndex(server);
             String locks = cluster.get("kv/lock/?recurse");
-            int probed = probes.get();
 
-            restart(cluster, () -> await().until(() -> count(server, "agent/members", "\"Status\":4") == 2));
+            restart(cluster, () -> {
+                await().until(() -> count(server, "agent/members", "\"Status\":4") == 2);
+                probed.clear();
+            });
 
-            await().until(() -> probes.get() == probed + 2);
+            await().until(() -> probed.containsAll(CLIENTS));
             for (String node : CLIENTS) {
                 // This returns once the agent has synced.
                 put(cluster.agent(node), "agent/check/pass/beat?note=fine", "");
@@ -167,7 +172,9 @@ final class PlannedRestartTest {
     @Test
     void checksStartCriticalAfterAStopThatWasNotAnnounced() {
         try (TestAgent server = TestAgent.dev(directory)) {
-            List<String> flags = clientOf(server, "-hcl=leave_on_terminate = false");
+            // An early probe would replace the initial status before the test could see it.
+            List<String> flags =
+                    clientOf(server, "-hcl=leave_on_terminate = false", "-hcl=disable_early_probes = true");
             try (TestAgent client = TestAgent.start(directory, flags)) {
                 registerProbe(client);
                 put(client, "agent/check/register", "{\"Name\": \"beat\", \"TTL\": \"1h\"}");

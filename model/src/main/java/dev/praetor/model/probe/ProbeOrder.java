@@ -11,9 +11,11 @@ import dev.praetor.model.wire.Key;
  * @param status the status from which thresholds count; if empty, the first result takes effect
  * @param once whether to probe only once, for a second opinion
  * @param delayed whether the first run waits for one interval
+ * @param registered whether the check has just been registered, and so gets early probes; versions before 0.9.0 ignore it
  */
 @GoStruct("ProbeOrder")
-public record ProbeOrder(@Key("ID") long id, String definition, String status, boolean once, boolean delayed) {
+public record ProbeOrder(
+        @Key("ID") long id, String definition, String status, boolean once, boolean delayed, boolean registered) {
 
     @Override
     public String toString() {

@@ -73,6 +73,9 @@ final class ProbeCoordinator implements WorkerLink.Listener {
 
         volatile @Nullable Order owner;
 
+        /** Whether the check has had no result since it was registered. */
+        boolean registered;
+
         /** Whether the owner took the check over, and so keeps it while it is healthy. */
         boolean handedOver;
 
@@ -133,14 +136,15 @@ final class ProbeCoordinator implements WorkerLink.Listener {
     /** Starts a check, or replaces its definition. */
     void put(HealthCheck row, String definition, long version) {
         CheckKey key = CheckKey.of(row);
+        boolean redefined = checks.containsKey(key);
         remove(key);
         if (links.isEmpty()) {
             updateServers();
             schedule.after(Duration.ZERO, this::tick);
         }
-        boolean isNew = row.isCritical()
-                && row.raftIndex().createIndex() == row.raftIndex().modifyIndex();
-        Assignment check = new Assignment(key, definition, version, isNew ? "" : row.status());
+        boolean isNew = row.raftIndex().createIndex() == row.raftIndex().modifyIndex();
+        Assignment check = new Assignment(key, definition, version, isNew && row.isCritical() ? "" : row.status());
+        check.registered = isNew || redefined;
         checks.put(key, check);
         assign(check, ranked(check).getFirst(), false);
     }
@@ -159,6 +163,7 @@ final class ProbeCoordinator implements WorkerLink.Listener {
     void restart(CheckKey key) {
         Assignment check = checks.get(key);
         if (check != null) {
+            check.registered = true;
             assign(check, ownerOf(check), false);
         }
     }
@@ -303,7 +308,8 @@ final class ProbeCoordinator implements WorkerLink.Listener {
         others.remove(ownerOf(check));
         if (!others.isEmpty()) {
             WorkerLink second = others.get(Math.floorMod(check.opinions, others.size()));
-            check.secondOpinion = send(check, second, new ProbeOrder(++lastOrder, check.definition, "", true, false));
+            check.secondOpinion =
+                    send(check, second, new ProbeOrder(++lastOrder, check.definition, "", true, false, false));
         } else if (alone) {
             acceptFailure(check);
         }
@@ -340,6 +346,7 @@ final class ProbeCoordinator implements WorkerLink.Listener {
                     .log("a server did not send a probe, so the check fails but its instance will not expire; review"
                             + " agentless.check_cidrs and the servers' trusted CAs");
         }
+        check.registered = false;
         check.inconclusive = result.inconclusive();
         check.status = result.status();
         agentless.tracker().report(check.key.node(), check.key.checkId(), check.version, result);
@@ -348,7 +355,10 @@ final class ProbeCoordinator implements WorkerLink.Listener {
     private void assign(Assignment check, WorkerLink link, boolean delayed) {
         forgetFailure(check);
         cancel(check.owner);
-        check.owner = send(check, link, new ProbeOrder(++lastOrder, check.definition, check.status, false, delayed));
+        check.owner = send(
+                check,
+                link,
+                new ProbeOrder(++lastOrder, check.definition, check.status, false, delayed, check.registered));
     }
 
     private void forgetFailure(Assignment check) {

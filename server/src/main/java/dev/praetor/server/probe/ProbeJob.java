@@ -2,13 +2,13 @@ package dev.praetor.server.probe;
 
 import dev.praetor.base.time.Timers;
 import dev.praetor.check.CheckResult;
+import dev.praetor.check.CheckSchedule;
 import dev.praetor.check.CheckType;
 import dev.praetor.check.CheckTypeBuilder;
 import dev.praetor.check.Output;
 import dev.praetor.check.Probe;
 import dev.praetor.check.ProbeBuilder;
 import dev.praetor.check.StoredChecks;
-import dev.praetor.check.Thresholds;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.OtherRole;
 import dev.praetor.model.probe.ProbeOrder;
@@ -34,6 +34,7 @@ final class ProbeJob {
 
     final long id;
     final boolean once;
+    final CheckSchedule schedule;
 
     /** The memory of the definition during a run: decoded, and again in the request. */
     final long runBytes;
@@ -41,25 +42,18 @@ final class ProbeJob {
     Timers.Timeout nextRun = () -> {};
 
     private final String definition;
-    private final Duration interval;
-    private final Thresholds thresholds;
     private String reportedStatus = "";
     private boolean reportedInconclusive;
     private boolean reportedOtherRole;
     private long reportedNanos;
 
     /** @param decoded the order's definition, which is valid */
-    ProbeJob(ProbeOrder order, CheckType decoded) {
+    ProbeJob(ProbeOrder order, CheckType decoded, CheckSchedule schedule) {
         id = order.id();
         once = order.once();
         definition = order.definition();
-        interval = decoded.probe().interval();
         runBytes = 2 * HeapSize.of(decoded);
-        thresholds = Thresholds.resuming(decoded.probe(), order.status());
-    }
-
-    Duration interval() {
-        return interval;
+        this.schedule = schedule;
     }
 
     /** Decodes the definition for one run. */
@@ -76,7 +70,7 @@ final class ProbeJob {
     /** Records a result, and returns null if the leader does not need it. */
     @Nullable
     ProbeReport report(CheckResult result, long nowNanos, Duration updateInterval, int outputMaxSize) {
-        String status = thresholds.update(result.status());
+        String status = schedule.finish(result.status(), nowNanos);
         if (status == null) {
             return null;
         }

@@ -10,6 +10,7 @@ import dev.praetor.server.module.ModuleRegistry;
 import dev.praetor.server.module.ServerContext;
 import dev.praetor.server.module.ServerModule;
 import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /** Runs checks on the servers. Must be listed after the {@link AgentlessModule}. Thread-safe. */
@@ -21,9 +22,9 @@ public final class ProbeModule implements ServerModule {
     /** Null unless this server is the leader. */
     private volatile @Nullable ProbeFeed feed;
 
-    public ProbeModule(AgentlessModule agentless, Clock clock, Timers timers) {
+    public ProbeModule(AgentlessModule agentless, Clock clock, Timers timers, RandomGenerator random) {
         this.agentless = agentless;
-        this.worker = new ProbeWorker(clock, timers);
+        this.worker = new ProbeWorker(clock, timers, random);
     }
 
     @Override

@@ -9,6 +9,7 @@ import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.check.CheckCidrs;
 import dev.praetor.check.CheckResult;
+import dev.praetor.check.CheckSchedule;
 import dev.praetor.check.CheckType;
 import dev.praetor.check.Output;
 import dev.praetor.check.StoredChecks;
@@ -23,6 +24,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,11 +42,12 @@ final class ProbeWorker {
     /** Runs that are due at about the same time start together, because waking threads is much of a probe's cost. */
     private static final long RESOLUTION_NANOS = Duration.ofMillis(50).toNanos();
 
-    /** A job and its timer, which the quota does not count. */
-    private static final int BYTES_PER_JOB = 320;
+    /** A job, its schedule and its timer, which the quota does not count. */
+    private static final int BYTES_PER_JOB = 448;
 
     private final Clock clock;
     private final Timers timers;
+    private final CheckSchedule.SharedLimit earlyProbes;
 
     @GuardedBy("this")
     private final ProbeLanes<ProbeJob> lanes;
@@ -81,9 +84,10 @@ final class ProbeWorker {
     @GuardedBy("this")
     private long nextStartNanos;
 
-    ProbeWorker(Clock clock, Timers timers) {
+    ProbeWorker(Clock clock, Timers timers, RandomGenerator random) {
         this.clock = clock;
         this.timers = timers;
+        this.earlyProbes = new CheckSchedule.SharedLimit(random, clock.nanoTime());
         this.runner = new NetworkRunner(timers);
         ProbeLanes<ProbeJob> created = new ProbeLanes<>(clock, this::probe);
         this.lanes = created;
@@ -137,27 +141,35 @@ final class ProbeWorker {
                     order.id(), HealthCheck.CRITICAL, "The server cannot read the check's definition", true));
             return;
         }
-        ProbeJob job = new ProbeJob(order, definition);
+        Duration interval = definition.probe().interval();
+        Duration delay = order.once() ? Duration.ZERO : order.delayed() ? interval : firstDelay(interval);
+        CheckSchedule schedule = CheckSchedule.onServer(
+                definition.probe(),
+                order.status(),
+                order.registered() ? earlyProbes : null,
+                clock.nanoTime() + delay.toNanos());
+        ProbeJob job = new ProbeJob(order, definition, schedule);
         jobs.put(job.id, job);
         if (job.once) {
-            turns.submit(job, job.runBytes);
+            onDue(job);
         } else {
-            schedule(job, order.delayed() ? job.interval() : firstDelay(job));
+            schedule(job, delay);
         }
     }
 
     @GuardedBy("this")
-    private Duration firstDelay(ProbeJob job) {
+    private Duration firstDelay(Duration interval) {
         long now = clock.nanoTime();
         // Capped, because checks that have since been stopped must not delay new ones.
-        long delay = Math.clamp(nextStartNanos - now, 0, jobs.size() * START_SPACING.toNanos());
+        long delay = Math.clamp(nextStartNanos - now, 0, (jobs.size() + 1L) * START_SPACING.toNanos());
         nextStartNanos = now + delay + START_SPACING.toNanos();
-        return Duration.ofNanos(delay % job.interval().toNanos());
+        return Duration.ofNanos(delay % interval.toNanos());
     }
 
-    private Duration rounded(Duration delay) {
+    private void scheduleNext(ProbeJob job) {
+        long due = job.schedule.dueNanos();
         long half = RESOLUTION_NANOS / 2;
-        return delay.plusNanos(half - Math.floorMod(clock.nanoTime() + delay.toNanos() + half, RESOLUTION_NANOS));
+        schedule(job, Duration.ofNanos(due - clock.nanoTime() + half - Math.floorMod(due + half, RESOLUTION_NANOS)));
     }
 
     @GuardedBy("this")
@@ -176,9 +188,20 @@ final class ProbeWorker {
     }
 
     private synchronized void onDue(ProbeJob job) {
-        if (job.equals(jobs.get(job.id))) {
-            turns.submit(job, job.runBytes);
+        if (!job.equals(jobs.get(job.id))) {
+            return;
         }
+        if (job.schedule.begin(now(job))) {
+            turns.submit(job, job.runBytes);
+        } else {
+            scheduleNext(job);
+        }
+    }
+
+    /** Returns the time for a job whose timer has fired, which rounding lets happen just before the job is due. */
+    private long now(ProbeJob job) {
+        long now = clock.nanoTime();
+        return now + Math.max(0, job.schedule.dueNanos() - now);
     }
 
     private synchronized Runnable probe(ProbeJob job) {
@@ -192,10 +215,10 @@ final class ProbeWorker {
             return;
         }
         turns.remove(job);
-        if (!job.once) {
-            schedule(job, rounded(job.interval()));
-        }
         ProbeReport report = job.report(result, clock.nanoTime(), updateInterval, maximum);
+        if (!job.once) {
+            scheduleNext(job);
+        }
         if (report != null) {
             unsent.put(report);
         }

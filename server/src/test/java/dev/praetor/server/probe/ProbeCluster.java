@@ -138,10 +138,14 @@ final class ProbeCluster implements AutoCloseable {
     }
 
     void register(String id, ProbeBuilder probe) {
-        CheckType type = new CheckTypeBuilder()
-                .probe(probe.interval(Duration.ofSeconds(1)).build())
-                .build();
-        OwnedCheck check = new OwnedCheck(row(Agentless.NODE, id).type("tcp").build(), StoredChecks.encode(type));
+        register(id, probe.interval(Duration.ofSeconds(1)), "");
+    }
+
+    /** @param status the initial status, or empty for the default */
+    void register(String id, ProbeBuilder probe, String status) {
+        CheckType type = new CheckTypeBuilder().probe(probe.build()).build();
+        HealthCheck row = row(Agentless.NODE, id).type("tcp").status(status).build();
+        OwnedCheck check = new OwnedCheck(row, StoredChecks.encode(type));
         ClusterRegistration request =
                 new ClusterRegistration("", id, service(id), List.of(check), true, TestServer.NO_TOKEN);
         assertThat(leader().call(AgentlessMethods.REGISTER, request)).isTrue();

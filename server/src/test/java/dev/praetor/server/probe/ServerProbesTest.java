@@ -169,6 +169,23 @@ class ServerProbesTest {
         assertThat(probes.checks()).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"critical", "passing"})
+    void aNewCheckIsRepeatedUntilItPassesAndKeepsItsInitialStatusMeanwhile(String initial) {
+        probes.targets = (_, _) -> DOWN;
+        probes.register("web", new ProbeBuilder().tcp("web").interval(Duration.ofHours(100_000)), initial);
+        probes.advance(2);
+        assertThat(probes.check("web").status()).isEqualTo(initial);
+
+        probes.targets = (_, _) -> UP;
+        probes.advance(3);
+
+        assertThat(probes.check("web").status()).isEqualTo("passing");
+        assertThat(probes.check("web").output()).isEqualTo("ok");
+        probes.advance(10);
+        assertThat(probes.observe()).isEmpty();
+    }
+
     private static ProbeBuilder leased() {
         return new ProbeBuilder().tcp("web").deregisterCriticalServiceAfter(Duration.ofSeconds(10));
     }
@@ -347,7 +364,7 @@ class ServerProbesTest {
     void acceptsOrdersOnlyFromTheLeader() {
         probes.registerMany(30);
         ProbeSession guessed = new ProbeSession(TestCluster.id(0), TestCluster.id(1), new UUID(1, 2).toString());
-        ProbeOrder order = new ProbeOrder(1, "{\"TCP\":\"other\",\"Interval\":\"1s\"}", "", true, false);
+        ProbeOrder order = new ProbeOrder(1, "{\"TCP\":\"other\",\"Interval\":\"1s\"}", "", true, false, false);
         ProbeSync sync = new ProbeSync(guessed, List.of(), Duration.ZERO, 10, List.of(order), List.of());
 
         assertThat(probes.server(1).rejection(ProbeMethods.OPEN, guessed)).contains("only the leader");

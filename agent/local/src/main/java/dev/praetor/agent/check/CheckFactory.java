@@ -13,21 +13,19 @@ import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.check.CheckKind;
 import dev.praetor.check.CheckLog;
+import dev.praetor.check.CheckSchedule;
 import dev.praetor.check.CheckSettings;
-import dev.praetor.check.CheckType;
 import dev.praetor.check.Dialer;
 import dev.praetor.check.DockerProber;
 import dev.praetor.check.NetworkProbers;
 import dev.praetor.check.Probe;
 import dev.praetor.check.Prober;
 import dev.praetor.check.ScriptProber;
-import dev.praetor.check.Thresholds;
 import dev.praetor.protocol.Router;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -38,10 +36,6 @@ import org.slf4j.LoggerFactory;
 public final class CheckFactory {
 
     private static final Logger log = LoggerFactory.getLogger("agent");
-    private static final Duration MINIMUM_INTERVAL = Duration.ofSeconds(1);
-
-    /** The time over which resumed checks spread their first probes. */
-    private static final Duration RESUME_SPREAD = Duration.ofSeconds(1);
 
     private final CheckSettings settings;
     private final NodeIdentity node;
@@ -55,7 +49,10 @@ public final class CheckFactory {
     private final Executor executor;
     private final RandomGenerator random;
     private final Map<String, String> environment = System.getenv();
-    private final NetworkProbers network;
+    private final ProxySettings proxies = ProxySettings.of(environment);
+    private final CheckSchedule.@Nullable SharedLimit earlyProbes;
+    private final PortWatcher tcpPorts;
+    private final PortWatcher udpPorts;
 
     /**
      * Creates a factory whose checks write to the given local state.
@@ -85,7 +82,19 @@ public final class CheckFactory {
         this.clock = clock;
         this.executor = executor;
         this.random = random;
-        this.network = new NetworkProbers(timers, new Dialer(settings.tls(), ProxySettings.of(environment)));
+        this.earlyProbes = settings.earlyProbes() ? new CheckSchedule.SharedLimit(random, clock.nanoTime()) : null;
+        OwnAddresses own = new OwnAddresses(clock);
+        this.tcpPorts = new PortWatcher(() -> new SockDiag(SockDiag.Protocol.TCP), own, timers, executor);
+        this.udpPorts = new PortWatcher(() -> new SockDiag(SockDiag.Protocol.UDP), own, timers, executor);
+    }
+
+    int watchedChecks() {
+        return tcpPorts.watched() + udpPorts.watched();
+    }
+
+    void stopWatchingPorts() {
+        tcpPorts.close();
+        udpPorts.close();
     }
 
     /** Sets whether to discard the output of future results. */
@@ -99,16 +108,11 @@ public final class CheckFactory {
         warnAboutShortDurations(check);
         Probe probe = check.type().probe();
         int maximum = settings.outputMaximum(probe);
-        CheckLog checkLog = new CheckLog(check.id());
         return switch (CheckKind.running(probe)) {
             case TTL ->
                 new TtlCheck(check, resumed, maximum, results, timers, clock, saved -> persist(check.origin(), saved));
             case ALIAS -> alias(check);
-            case HTTP, GRPC -> exposable(check, resumed, type -> network.create(type, maximum, checkLog));
-            case TCP, UDP, H2PING, POSTGRESQL ->
-                periodic(check, resumed, network.create(check.type(), maximum, checkLog));
-            case SCRIPT -> periodic(check, resumed, new ScriptProber(probe, maximum, checkLog));
-            case DOCKER -> periodic(check, resumed, new DockerProber(probe, maximum, timers, environment, checkLog));
+            case HTTP, GRPC, TCP, UDP, H2PING, POSTGRESQL, SCRIPT, DOCKER -> periodic(check, resumed, maximum);
             case OS_SERVICE, MAINTENANCE -> null;
         };
     }
@@ -126,16 +130,23 @@ public final class CheckFactory {
         return new RemoteAlias(check, router, defaultToken, node.datacenter(), results, clock, timers, random);
     }
 
-    private RunningCheck exposable(
-            LocalCheck check, @Nullable CheckState resumed, Function<CheckType, Prober> probers) {
-        return periodic(check, resumed, new ExposableProber(check, state, probers));
-    }
-
-    private RunningCheck periodic(LocalCheck check, @Nullable CheckState resumed, Prober prober) {
-        Duration interval = max(check.type().probe().interval(), MINIMUM_INTERVAL);
-        Duration first = Duration.ofNanos(random.nextLong((resumed == null ? interval : RESUME_SPREAD).toNanos()));
-        Thresholds thresholds = Thresholds.resuming(check.type().probe(), resumed == null ? "" : resumed.status());
-        return new PeriodicCheck(check, interval, first, prober, thresholds, results, timers, executor);
+    private RunningCheck periodic(LocalCheck check, @Nullable CheckState resumed, int maximum) {
+        Probe probe = check.type().probe();
+        CheckKind kind = CheckKind.running(probe);
+        PortWatcher.Watch port = (kind == CheckKind.UDP ? udpPorts : tcpPorts).newWatch();
+        NetworkProbers network = new NetworkProbers(timers, new Dialer(settings.tls(), proxies, port, () -> {}));
+        CheckLog checkLog = new CheckLog(check.id());
+        Prober prober = switch (kind) {
+            case HTTP, GRPC -> new ExposableProber(check, state, type -> network.create(type, maximum, checkLog));
+            case SCRIPT -> new ScriptProber(probe, maximum, checkLog);
+            case DOCKER -> new DockerProber(probe, maximum, timers, environment, checkLog);
+            default -> network.create(check.type(), maximum, checkLog);
+        };
+        boolean logsFailures = kind == CheckKind.TCP || kind == CheckKind.UDP;
+        Prober quiet = logsFailures ? network.create(check.type(), maximum, CheckLog.SILENT) : prober;
+        CheckSchedule schedule = CheckSchedule.onAgent(
+                probe, resumed == null ? null : resumed.status(), earlyProbes, random, clock.nanoTime());
+        return new PeriodicCheck(check, schedule, prober, quiet, port, results, timers, clock, executor);
     }
 
     private void persist(Origin origin, CheckState saved) {
@@ -146,8 +157,8 @@ public final class CheckFactory {
 
     private void warnAboutShortDurations(LocalCheck check) {
         Probe probe = check.type().probe();
-        if (CheckKind.running(probe).isProbe() && probe.interval().compareTo(MINIMUM_INTERVAL) < 0) {
-            warn(check, "check has interval below minimum", MINIMUM_INTERVAL);
+        if (CheckKind.running(probe).isProbe() && probe.interval().compareTo(CheckSchedule.MINIMUM_INTERVAL) < 0) {
+            warn(check, "check has interval below minimum", CheckSchedule.MINIMUM_INTERVAL);
         }
         Duration minimum = settings.deregisterIntervalMinimum();
         if (probe.deregisterCriticalServiceAfter().isPositive()
@@ -161,9 +172,5 @@ public final class CheckFactory {
                 .addKeyValue("check", check.id())
                 .addKeyValue("minimum_interval", GoDuration.format(minimum))
                 .log(message);
-    }
-
-    private static Duration max(Duration a, Duration b) {
-        return a.compareTo(b) >= 0 ? a : b;
     }
 }

@@ -3,93 +3,135 @@ package dev.praetor.agent.check;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.agent.local.LocalCheck;
 import dev.praetor.base.task.Tasks;
+import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.check.CheckResult;
+import dev.praetor.check.CheckSchedule;
 import dev.praetor.check.Prober;
-import dev.praetor.check.Thresholds;
 import java.time.Duration;
 import java.util.concurrent.Executor;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs a prober periodically: first at a random point in the first interval, then one interval after each run ends
- * (semantics.md 5.1). Each run gets a virtual thread from the executor. Thread-safe; the lock is
- * not held while probing or reporting.
+ * Runs a check's probes when its {@link CheckSchedule} says so. Each probe gets a virtual thread from the executor.
+ * Thread-safe; the lock is not held while probing or reporting.
  */
 final class PeriodicCheck implements RunningCheck {
 
     private static final Logger log = LoggerFactory.getLogger("agent");
 
     private final LocalCheck check;
-    private final Duration interval;
-    private final Duration firstDelay;
     private final Prober prober;
-    private final Thresholds thresholds;
+    private final Prober quietProber;
+    private final PortWatcher.Watch port;
     private final CheckResultWriter results;
     private final Timers timers;
+    private final Clock clock;
     private final Executor executor;
 
     @GuardedBy("this")
-    private Timers.@Nullable Timeout next;
+    private final CheckSchedule schedule;
+
+    @GuardedBy("this")
+    private Timers.Timeout next = () -> {};
+
+    /** True from the start of a probe until its result has been reported, so that results stay in order. */
+    @GuardedBy("this")
+    private boolean busy;
 
     @GuardedBy("this")
     private boolean stopped;
 
     /**
-     * @param firstDelay the delay from {@link #start} to the first run; less than one interval
+     * @param quietProber the same probe without log lines, for when a failure is expected
+     * @param port sees the addresses that both probers dial
      */
     PeriodicCheck(
             LocalCheck check,
-            Duration interval,
-            Duration firstDelay,
+            CheckSchedule schedule,
             Prober prober,
-            Thresholds thresholds,
+            Prober quietProber,
+            PortWatcher.Watch port,
             CheckResultWriter results,
             Timers timers,
+            Clock clock,
             Executor executor) {
         this.check = check;
-        this.interval = interval;
-        this.firstDelay = firstDelay;
+        this.schedule = schedule;
         this.prober = prober;
-        this.thresholds = thresholds;
+        this.quietProber = quietProber;
+        this.port = port;
         this.results = results;
         this.timers = timers;
+        this.clock = clock;
         this.executor = executor;
     }
 
     @Override
-    public void start() {
-        schedule(firstDelay);
+    public synchronized void start() {
+        setTimer();
     }
 
-    private synchronized void schedule(Duration delay) {
-        if (!stopped) {
-            next = timers.schedule(delay, () -> executor.execute(() -> Tasks.run("health_check", this::runOnce)));
+    @GuardedBy("this")
+    private void setTimer() {
+        if (!stopped && !busy) {
+            next.cancel();
+            next = timers.schedule(Duration.ofNanos(schedule.dueNanos() - clock.nanoTime()), this::onDue);
         }
     }
 
-    private void runOnce() {
+    private void onDue() {
+        Prober chosen;
+        synchronized (this) {
+            if (stopped || busy || !schedule.begin(clock.nanoTime())) {
+                setTimer();
+                return;
+            }
+            busy = true;
+            chosen = schedule.expectsFailure() ? quietProber : prober;
+        }
+        executor.execute(() -> Tasks.run("health_check", () -> run(chosen)));
+    }
+
+    private void run(Prober chosen) {
+        CheckResult result;
         try {
-            CheckResult result = result();
-            String status = thresholds.update(result.status());
-            if (status != null && !isStopped()) {
+            result = result(chosen);
+        } catch (InterruptedException shutdown) {
+            Thread.currentThread().interrupt();
+            return;
+        }
+        String status;
+        boolean watchPort;
+        synchronized (this) {
+            if (stopped) {
+                return;
+            }
+            status = schedule.finish(result.status(), clock.nanoTime());
+            watchPort = schedule.allowsEarlyProbes();
+        }
+        try {
+            if (status != null) {
                 results.report(check, new CheckResult(status, result.output()));
             }
-        } catch (InterruptedException cause) {
-            Thread.currentThread().interrupt();
+            if (watchPort) {
+                port.afterProbe(this::onListener);
+            }
         } finally {
-            schedule(interval);
+            synchronized (this) {
+                busy = false;
+                setTimer();
+            }
         }
     }
 
     /**
      * Runs the prober. Any failure, even an {@link Error}, becomes a critical result, because the next run may succeed.
      */
-    private CheckResult result() throws InterruptedException {
+    private CheckResult result(Prober chosen) throws InterruptedException {
         try {
-            return prober.probe();
+            return chosen.probe();
         } catch (RuntimeException | Error cause) {
             log.atError()
                     .setCause(cause)
@@ -100,15 +142,18 @@ final class PeriodicCheck implements RunningCheck {
         }
     }
 
-    private synchronized boolean isStopped() {
-        return stopped;
+    private synchronized void onListener(boolean present) {
+        if (schedule.onListener(present, clock.nanoTime())) {
+            setTimer();
+        }
     }
 
     @Override
-    public synchronized void stop() {
-        stopped = true;
-        if (next != null) {
+    public void stop() {
+        synchronized (this) {
+            stopped = true;
             next.cancel();
         }
+        port.close();
     }
 }

@@ -153,6 +153,16 @@ public final class RunningChecks implements CheckRunners, AutoCloseable {
                 .count();
     }
 
+    /** Returns the number of checks whose local ports are being watched. */
+    public int watched() {
+        return factory.watchedChecks();
+    }
+
+    /** Leaves the checks to their regular schedule from now on. */
+    public void stopWatchingPorts() {
+        factory.stopWatchingPorts();
+    }
+
     /** Returns the number of TTL checks. */
     public synchronized int ttls() {
         return (int) running.values().stream()

@@ -8,12 +8,15 @@ import dev.praetor.agent.local.LocalState;
 import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.ManualTimers;
 import dev.praetor.check.CheckResult;
-import dev.praetor.check.Thresholds;
+import dev.praetor.check.CheckSchedule;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.Random;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Covers semantics.md 5.1. */
@@ -27,15 +30,34 @@ class PeriodicCheckTest {
     private Error error;
     private final LocalCheck check =
             CheckTypes.local("\"TCP\":\"a:1\",\"Interval\":\"10s\",\"FailuresBeforeCritical\":2");
-    private final PeriodicCheck running = new PeriodicCheck(
-            check,
-            Duration.ofSeconds(10),
-            Duration.ofSeconds(3),
-            this::check,
-            new Thresholds(check.type().probe()),
-            new CheckResultWriter(state, clock, false),
-            timers,
-            Runnable::run);
+    private final PeriodicCheck running = running(null);
+
+    /** Returns the check, whose first regular probe comes after three seconds. */
+    private PeriodicCheck running(CheckSchedule.@Nullable SharedLimit earlyProbes) {
+        RandomGenerator threeSeconds = new RandomGenerator() {
+            @Override
+            public long nextLong() {
+                return Duration.ofSeconds(3).toNanos();
+            }
+
+            @Override
+            public long nextLong(long bound) {
+                return nextLong();
+            }
+        };
+        PortWatcher ports =
+                new PortWatcher(() -> new SockDiag(SockDiag.Protocol.TCP), _ -> false, timers, Runnable::run);
+        return new PeriodicCheck(
+                check,
+                CheckSchedule.onAgent(check.type().probe(), null, earlyProbes, threeSeconds, clock.nanoTime()),
+                this::check,
+                () -> CheckResult.critical("early"),
+                ports.newWatch(),
+                new CheckResultWriter(state, clock, false),
+                timers,
+                clock,
+                Runnable::run);
+    }
 
     PeriodicCheckTest() {
         state.update(snapshot -> snapshot.with(check));
@@ -99,6 +121,20 @@ class PeriodicCheckTest {
         timers.advance(Duration.ofMinutes(1));
         assertThat(probeTimes).isEmpty();
         assertThat(timers.waiting()).isZero();
+    }
+
+    @Test
+    void earlyFailuresDoNotStartTheDeregistrationTimeout() {
+        results.add(CheckResult.critical("regular"));
+        running(new CheckSchedule.SharedLimit(new Random(1), clock.nanoTime())).start();
+
+        timers.advance(Duration.ofMillis(2999));
+        assertThat(statusAndOutput()).doesNotContain("early");
+        assertThat(state.snapshot().checks().get("x").criticalSinceNanos()).isNull();
+
+        timers.advance(Duration.ofMillis(1));
+        assertThat(statusAndOutput()).isEqualTo("critical regular");
+        assertThat(state.snapshot().checks().get("x").criticalSinceNanos()).isEqualTo(clock.nanoTime());
     }
 
     @Test

@@ -54,6 +54,7 @@ class ScriptPermissionTest {
                 defaults.discardOutput(),
                 defaults.deregisterIntervalMinimum(),
                 defaults.reapInterval(),
+                defaults.earlyProbes(),
                 defaults.tls());
         CheckFactory factory = new CheckFactory(
                 settings,
