@@ -44,7 +44,7 @@ public final class ApexAnswers {
                 continue;
             }
             DnsName name =
-                    RecordNames.node(node.node().toLowerCase(Locale.ROOT), node.datacenter(), domain.toLowerCase());
+                    RecordNames.node(node.node().toLowerCase(Locale.ROOT), settings.datacenter(), domain.toLowerCase());
             section.add(ResourceRecord.pointer(domain, RecordTypes.NS, settings.nodeTtl(), name));
             byte[] ip = Ip.parse(Addresses.LAN.of(node, RecordTypes.ANY));
             if (ip != null) {

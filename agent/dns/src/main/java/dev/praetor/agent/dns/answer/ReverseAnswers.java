@@ -81,7 +81,7 @@ public final class ReverseAnswers {
         return pointerTo(
                 question,
                 RecordNames.node(
-                        node.node(), node.datacenter(), settings.domain().toLowerCase()));
+                        node.node(), settings.datacenter(), settings.domain().toLowerCase()));
     }
 
     /** Answers with a service's name. */
@@ -90,7 +90,7 @@ public final class ReverseAnswers {
                 question,
                 RecordNames.service(
                         instance.serviceName(),
-                        instance.datacenter(),
+                        settings.datacenter(),
                         settings.domain().toLowerCase()));
     }
 

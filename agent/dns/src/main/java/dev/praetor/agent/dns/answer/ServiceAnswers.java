@@ -60,7 +60,8 @@ public final class ServiceAnswers {
         Addresses addresses = Addresses.in(lookup.datacenter(), settings);
         List<CheckServiceNode> selected =
                 lookup.port().isEmpty() ? addresses.onDefaultPort(instances) : onPort(lookup.port(), instances);
-        return answer(question, domain, settings.serviceTtls().of(lookup.name()), selected, addresses, random);
+        return answer(
+                question, domain, settings.serviceTtls().of(lookup.name()), selected, lookup.datacenter(), random);
     }
 
     /** Returns the instances that have a port with this name, with that port in place of the default one. */
@@ -91,7 +92,7 @@ public final class ServiceAnswers {
             throws UnwritableException {
         List<CheckServiceNode> instances = found.nodes() == null ? List.of() : found.nodes();
         Addresses addresses = Addresses.in(found.datacenter(), settings);
-        return answer(question, domain, ttl(found), addresses.onDefaultPort(instances), addresses, random);
+        return answer(question, domain, ttl(found), addresses.onDefaultPort(instances), found.datacenter(), random);
     }
 
     /**
@@ -121,21 +122,26 @@ public final class ServiceAnswers {
         }
     }
 
+    /**
+     * @param datacenter the one that answered, or empty for the local one. A node's own field keeps the old name after a
+     *     rename or a restore, unless the node has an agent
+     */
     private Draft answer(
             DnsQuestion question,
             DnsName domain,
             int ttl,
             List<CheckServiceNode> found,
-            Addresses addresses,
+            String datacenter,
             RandomGenerator random)
             throws UnwritableException {
+        Addresses addresses = Addresses.in(datacenter, settings);
         List<CheckServiceNode> instances = new ArrayList<>(found);
         instances.removeIf(instance -> lacksAddress(instance, addresses, question));
         if (instances.isEmpty()) {
             return zone.nxdomain(question.name());
         }
         return question.type() == RecordTypes.SRV
-                ? targets(question, domain, ttl, instances, addresses)
+                ? targets(question, domain, ttl, instances, datacenter.isEmpty() ? settings.datacenter() : datacenter)
                 : addressRecords(question, ttl, instances, addresses, random);
     }
 
@@ -193,10 +199,12 @@ public final class ServiceAnswers {
     }
 
     private Draft targets(
-            DnsQuestion question, DnsName domain, int ttl, List<CheckServiceNode> instances, Addresses addresses)
+            DnsQuestion question, DnsName domain, int ttl, List<CheckServiceNode> instances, String datacenter)
             throws UnwritableException {
+        Addresses addresses = Addresses.in(datacenter, settings);
         Draft draft = Draft.inAnyOrder();
         Set<String> seen = new HashSet<>();
+        Set<String> nodesWithMeta = new HashSet<>();
         String requested = textOf(question.name());
         for (CheckServiceNode instance : instances) {
             Node node = Objects.requireNonNull(instance.node());
@@ -208,7 +216,7 @@ public final class ServiceAnswers {
                 continue;
             }
             DnsName nodeName = RecordNames.node(
-                    node.node(), node.peerName().isEmpty() ? node.datacenter() : node.peerName() + ".peer", domain);
+                    node.node(), node.peerName().isEmpty() ? datacenter : node.peerName() + ".peer", domain);
             byte[] ip = Ip.parse(address);
             DnsName target;
             if (ip == null) {
@@ -218,7 +226,7 @@ public final class ServiceAnswers {
                 boolean isNodeAddress = serviceAddress == null && address.equals(node.address());
                 target = isNodeAddress
                         ? nodeName
-                        : RecordNames.address(ip, node.peerName().isEmpty() ? node.datacenter() : "", domain);
+                        : RecordNames.address(ip, node.peerName().isEmpty() ? datacenter : "", domain);
                 draft.additional().add(ResourceRecord.address(target, ttl, ip));
             }
             draft.answers()
@@ -227,7 +235,9 @@ public final class ServiceAnswers {
                             RecordTypes.SRV,
                             ttl,
                             new Data.Service(PRIORITY, weight(instance), port & 0xFFFF, target)));
-            addMeta(draft, node, nodeName, ttl);
+            if (nodesWithMeta.add(node.node())) {
+                addMeta(draft, node, nodeName, ttl);
+            }
         }
         return draft;
     }
