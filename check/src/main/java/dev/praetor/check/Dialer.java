@@ -1,5 +1,7 @@
 package dev.praetor.check;
 
+import dev.praetor.base.http.Connector;
+import dev.praetor.base.http.WebConnection;
 import dev.praetor.base.proxy.ProxySettings;
 import dev.praetor.base.socket.AddressFilter;
 import dev.praetor.base.socket.Deadline;
@@ -70,6 +72,14 @@ public record Dialer(Supplier<CheckTls> tls, ProxySettings proxies, AddressFilte
     /** Opens a TCP connection, which the deadline closes. */
     Socket connect(HostPort target, Deadline deadline) throws IOException {
         return Dial.firstReachable(target.host(), resolve(target, deadline), 0, deadline);
+    }
+
+    /** Connects to a Unix domain socket, unless addresses are restricted: no address range can allow a file. */
+    WebConnection.Streams connectUnix(String path, Deadline deadline) throws IOException {
+        if (!filter.equals(AddressFilter.ALLOW_ALL)) {
+            throw new IOException("dial unix " + path + ": only an agent's own checks can use a Unix socket");
+        }
+        return Connector.openUnix(path, deadline).streams();
     }
 
     /** Performs a TLS handshake for HTTP/2, using the check's TLS settings. */

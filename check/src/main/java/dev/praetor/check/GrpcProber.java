@@ -1,5 +1,6 @@
 package dev.praetor.check;
 
+import dev.praetor.base.http.WebConnection.Streams;
 import dev.praetor.base.socket.Deadline;
 import dev.praetor.base.socket.HostPort;
 import dev.praetor.base.time.Timers;
@@ -13,9 +14,12 @@ import java.util.Map;
 
 /**
  * Calls {@code grpc.health.v1.Health/Check}. The part of the address after a slash names the service; without it, the
- * check covers the whole server.
+ * check covers the whole server. The server is a host and port, or {@code unix:NAME} for a socket in the working
+ * directory.
  */
 final class GrpcProber implements Prober {
+
+    private static final String UNIX = "unix:";
 
     private final String target;
     private final String server;
@@ -48,6 +52,9 @@ final class GrpcProber implements Prober {
 
     /** Returns the failure message, or an empty string if the service is healthy. */
     private String check(Deadline deadline) {
+        if (server.startsWith(UNIX)) {
+            return checkUnix(deadline);
+        }
         Socket socket;
         try {
             socket = dialer.connect(HostPort.parse(server), deadline);
@@ -61,14 +68,33 @@ final class GrpcProber implements Prober {
                 return unavailable("transport: authentication handshake failed: " + Dialer.describe(cause), deadline);
             }
         }
-        try (BlockingClient client = new BlockingClient()) {
-            return call(client, socket, deadline);
+        try {
+            return call(new Streams(socket.getInputStream(), socket.getOutputStream()), deadline);
+        } catch (IOException cause) {
+            return unavailable("error reading server preface: " + cause.getMessage(), deadline);
         }
     }
 
-    private String call(BlockingClient client, Socket socket, Deadline deadline) {
+    private String checkUnix(Deadline deadline) {
+        if (probe.grpcUseTLS()) {
+            return "gRPC check " + target + ": TLS is not supported on a Unix socket; remove grpc_use_tls";
+        }
         try {
-            Http2Response response = client.send(headers(), request, socket.getInputStream(), socket.getOutputStream());
+            return call(dialer.connectUnix(server.substring(UNIX.length()), deadline), deadline);
+        } catch (IOException cause) {
+            return unavailable("transport: Error while dialing: " + cause.getMessage(), deadline);
+        }
+    }
+
+    private String call(Streams streams, Deadline deadline) {
+        try (BlockingClient client = new BlockingClient()) {
+            return call(client, streams, deadline);
+        }
+    }
+
+    private String call(BlockingClient client, Streams streams, Deadline deadline) {
+        try {
+            Http2Response response = client.send(headers(), request, streams.in(), streams.out());
             String failure = GrpcHealth.failure(response);
             return failure.isEmpty() ? GrpcHealth.notServing(response, target) : failure;
         } catch (IOException cause) {
@@ -86,7 +112,7 @@ final class GrpcProber implements Prober {
                 Map.entry(":method", "POST"),
                 Map.entry(":scheme", probe.grpcUseTLS() ? "https" : "http"),
                 Map.entry(":path", "/grpc.health.v1.Health/Check"),
-                Map.entry(":authority", server),
+                Map.entry(":authority", server.startsWith(UNIX) ? "localhost" : server),
                 Map.entry("content-type", "application/grpc"),
                 Map.entry("user-agent", "Consul Health Check"),
                 Map.entry("te", "trailers"),

@@ -73,8 +73,15 @@ final class FakeHttp2Server implements AutoCloseable {
 
     private void respond(Socket client) {
         try (client) {
-            InputStream in = client.getInputStream();
-            OutputStream out = client.getOutputStream();
+            respond(client.getInputStream(), client.getOutputStream());
+        } catch (IOException ignored) {
+            // the client disconnected
+        }
+    }
+
+    /** Serves one connection until it ends. */
+    void respond(InputStream in, OutputStream out) {
+        try {
             in.readNBytes(PREFACE_LENGTH);
             out.write(frame(4, 0, 0, new byte[] {0, 3, 0, 0, 0, 100}));
             while (true) {

@@ -4,6 +4,7 @@ import static dev.praetor.check.FakeHttp2Server.frame;
 import static dev.praetor.check.FakeHttp2Server.headers;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.base.proxy.ProxySettings;
 import dev.praetor.base.time.SleepingTimers;
 import dev.praetor.build.Seed;
 import dev.praetor.grpc.http2.BlockingClient;
@@ -15,11 +16,20 @@ import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.Channels;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.UUID;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import javax.net.ServerSocketFactory;
 import org.junit.jupiter.api.AfterEach;
@@ -82,6 +92,31 @@ class Http2ProbersTest {
             assertThat(server.bodies.take()).isEqualTo("\0\0\0\0\013\n\tshop.Cart");
             assertThat(grpc(server.address()).status()).isEqualTo(HealthCheck.PASSING);
             assertThat(server.bodies.take()).isEqualTo("\0\0\0\0\0");
+        }
+    }
+
+    /** The socket must be in the working directory, because a slash starts the service's name. */
+    @Test
+    void onlyAnUnrestrictedDialerReachesAUnixSocket() throws IOException {
+        Path file = Path.of("grpc-" + UUID.randomUUID() + ".sock");
+        String target = "unix:" + file + "/shop.Cart";
+        try (FakeHttp2Server server = server(health(1));
+                ServerSocketChannel listener = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
+            listener.bind(UnixDomainSocketAddress.of(file));
+            Thread.startVirtualThread(new FutureTask<>(() -> {
+                try (SocketChannel client = listener.accept()) {
+                    server.respond(Channels.newInputStream(client), Channels.newOutputStream(client));
+                }
+                return true;
+            }));
+            assertThat(grpc(target).output()).contains("only an agent's own checks can use a Unix socket");
+            Probe probe = Definitions.of("\"Interval\":\"1s\",\"Timeout\":\"20s\",\"GRPC\":\"" + target + "\"")
+                    .probe();
+            Dialer agents = new Dialer(() -> CheckTls.PLAIN, ProxySettings.NONE);
+            assertThat(new GrpcProber(probe, timers, agents).probe())
+                    .isEqualTo(CheckResult.passing("gRPC check " + target + ": success"));
+        } finally {
+            Files.deleteIfExists(file);
         }
     }
 

@@ -37,7 +37,12 @@ public final class WebConnection {
      * other methods speak only HTTP/1.
      */
     public @Nullable Streams http2() {
-        return http2 ? new Streams(in, out) : null;
+        return http2 ? streams() : null;
+    }
+
+    /** Returns the streams, for a caller that knows that the server speaks HTTP/2. */
+    public Streams streams() {
+        return new Streams(in, out);
     }
 
     public OpenResponse send(WebRequest request, ResponseLimits limits) throws IOException {
