@@ -5,6 +5,7 @@ import dev.praetor.gossip.Member;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.HealthCheckBuilder;
 import dev.praetor.model.catalog.Node;
+import dev.praetor.model.catalog.NodeBuilder;
 import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.catalog.NodeServiceBuilder;
 import dev.praetor.model.catalog.RegisterRequest;
@@ -14,11 +15,11 @@ import dev.praetor.model.request.DeregisterRequest;
 import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.members.ServerMember;
 import dev.praetor.state.StateSnapshot;
+import dev.praetor.state.catalog.CatalogEquality;
 import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.catalog.ServiceInstance;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -84,7 +85,13 @@ record MemberEntry(
     }
 
     private boolean isSameNode(Node registered) {
-        return registered.id().equals(id) && registered.address().equals(address);
+        return CatalogEquality.same(
+                registered,
+                NodeBuilder.from(registered)
+                        .id(id)
+                        .address(address)
+                        .datacenter(datacenter)
+                        .build());
     }
 
     private boolean isServiceIn(StateSnapshot state) {
@@ -92,15 +99,20 @@ record MemberEntry(
             return true;
         }
         ServiceInstance registered = CatalogReads.service(state, node, service.id());
-        return registered != null
-                && registered.service().service().equals(service.service())
-                && registered.service().port() == service.port()
-                && Objects.equals(registered.service().meta(), service.meta());
+        if (registered == null) {
+            return false;
+        }
+        // The store may add a tagged address by itself.
+        NodeService wanted = NodeServiceBuilder.from(service)
+                .taggedAddresses(registered.service().taggedAddresses())
+                .build();
+        return CatalogEquality.same(registered.service(), wanted);
     }
 
     private boolean isPassingIn(StateSnapshot state) {
         HealthCheck check = serfHealth(state);
-        return check != null && check.isPassing() && check.output().equals(ALIVE);
+        return check != null
+                && CatalogEquality.same(check, healthCheck(HealthCheck.PASSING, ALIVE, check.serviceTags()));
     }
 
     /** Returns whether the catalog already shows the member as failed. */
@@ -132,7 +144,7 @@ record MemberEntry(
     }
 
     /**
-     * Returns a request that registers the member as alive. A changed address or ID is updated, keeping the node's
+     * Returns a request that registers the member as alive. A changed address, ID or datacenter is updated, keeping the node's
      * tagged addresses, metadata and locality.
      */
     RegisterRequest registerAlive(StateSnapshot state) {
@@ -152,14 +164,20 @@ record MemberEntry(
         return registration(HealthCheck.CRITICAL, FAILED).build();
     }
 
-    private RegisterRequestBuilder registration(String status, String output) {
-        HealthCheck check = new HealthCheckBuilder()
+    /** @param noTags the stored empty list of tags, which may also be missing */
+    private HealthCheck healthCheck(String status, String output, @Nullable List<String> noTags) {
+        return new HealthCheckBuilder()
                 .node(node)
                 .checkId(HealthCheck.SERF_HEALTH)
                 .name("Serf Health Status")
                 .status(status)
                 .output(output)
+                .serviceTags(noTags)
                 .build();
+    }
+
+    private RegisterRequestBuilder registration(String status, String output) {
+        HealthCheck check = healthCheck(status, output, null);
         return new RegisterRequestBuilder()
                 .datacenter(datacenter)
                 .id(id)

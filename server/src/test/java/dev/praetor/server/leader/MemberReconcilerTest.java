@@ -29,6 +29,7 @@ import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.catalog.ServiceInstance;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.join.JoinStateModule;
+import dev.praetor.state.modules.MessageType;
 import dev.praetor.state.session.ListSessions;
 import java.time.Duration;
 import java.time.Instant;
@@ -82,6 +83,28 @@ class MemberReconcilerTest {
         assertThat(serfHealth(server, "web-1").status()).isEqualTo("passing");
         assertThat(CatalogReads.services(server.node.consensus().snapshot(), "web-1"))
                 .isEmpty();
+    }
+
+    @Test
+    void correctsTheDatacenterOfARestoredNode() {
+        try (TestCluster earlier = new TestCluster(1)) {
+            TestServer source = earlier.start(0);
+            RegisterRequest old = new MemberEntry("old", "web-1", ID, "127.0.0.9", null)
+                    .registerAlive(source.node.consensus().snapshot());
+            source.node
+                    .consensus()
+                    .apply(
+                            new Command(MessageType.REGISTER, old),
+                            source.node.consensus().stats().term())
+                    .whenDone(_ -> {});
+            assertThat(node(source, "web-1").datacenter()).isEqualTo("old");
+            TestServer server = leader();
+            TestRestores.restore(source, server);
+
+            gossip.alive(FakeGossip.client("web-1", ID));
+
+            assertThat(node(server, "web-1").datacenter()).isEqualTo("dc1");
+        }
     }
 
     @Test
