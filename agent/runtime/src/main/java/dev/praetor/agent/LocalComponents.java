@@ -18,6 +18,7 @@ import dev.praetor.agent.http.handler.agent.LocalStats;
 import dev.praetor.agent.local.AssignedPorts;
 import dev.praetor.agent.local.CatalogPush;
 import dev.praetor.agent.local.DefinitionStore;
+import dev.praetor.agent.local.DefinitionWarnings;
 import dev.praetor.agent.local.Done;
 import dev.praetor.agent.local.ExposedPorts;
 import dev.praetor.agent.local.LocalChange;
@@ -36,6 +37,7 @@ import dev.praetor.agent.local.StoredDefinitions;
 import dev.praetor.agent.sync.AntiEntropy;
 import dev.praetor.agent.sync.CatalogPorts;
 import dev.praetor.agent.sync.SyncSettings;
+import dev.praetor.base.Lists;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
@@ -50,12 +52,16 @@ import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Wires together the agent's local services and checks, the check runners and anti-entropy. Created, started and closed
  * by a single owner.
  */
 public final class LocalComponents implements AutoCloseable {
+
+    private static final Logger log = LoggerFactory.getLogger("agent");
 
     private final NodeIdentity node;
     private final LocalState state;
@@ -70,6 +76,9 @@ public final class LocalComponents implements AutoCloseable {
     private final Timers timers;
     private final Clock clock;
     private final RandomGenerator random;
+
+    /** The configured services that the last start or reload skipped. */
+    private volatile List<RejectedEntry> skipped = List.of();
 
     /** Null on an agent that gossips. */
     private volatile @Nullable HeartbeatPool heartbeats;
@@ -173,14 +182,23 @@ public final class LocalComponents implements AutoCloseable {
         ScriptPermission before = checks.scripts();
         checks.scripts(scripts);
         try {
-            ignore(registrar.reconfigure(
-                    services.stream().map(ConfiguredDefinitions::service).toList(),
-                    definitions.stream().map(ConfiguredDefinitions::check).toList()));
+            List<ServiceDefinition> newServices =
+                    services.stream().map(ConfiguredDefinitions::service).toList();
+            List<CheckDefinition> newChecks =
+                    definitions.stream().map(ConfiguredDefinitions::check).toList();
+            ignore(registrar.reconfigure(newServices, newChecks));
+            warnAbout(newServices, newChecks);
         } catch (ConfiguredDefinitionException rejected) {
             checks.scripts(before);
             throw rejected;
         }
         checks.applyPermission(before, state.snapshot().checks().values());
+    }
+
+    private void warnAbout(List<ServiceDefinition> services, List<CheckDefinition> definitions) {
+        DefinitionWarnings warnings = DefinitionWarnings.of(node.name(), services, definitions);
+        skipped = warnings.skipped();
+        warnings.messages().forEach(message -> log.warn("{}", message));
     }
 
     /** Returns the IDs of all local services. */
@@ -253,7 +271,7 @@ public final class LocalComponents implements AutoCloseable {
 
     /** Returns the definitions that the catalog does not take. */
     List<RejectedEntry> rejected() {
-        return antiEntropy.rejected();
+        return Lists.concat(skipped, antiEntropy.rejected());
     }
 
     /** Queries the leader to find out which of this node's entries were removed. */
@@ -320,6 +338,7 @@ public final class LocalComponents implements AutoCloseable {
             stored = stored.withPorts(catalogPorts.read());
         }
         registrar.start(stored, definitions.services(), definitions.checks(), results, clock.wallMillis() / 1000);
+        warnAbout(definitions.services(), definitions.checks());
         antiEntropy.start(stored.sentTags(), registrar::deregisterService, registrar::applyMaintenance);
         centralConfig.start();
         criticalServices.start();

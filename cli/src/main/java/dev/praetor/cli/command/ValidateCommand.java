@@ -59,6 +59,7 @@ public final class ValidateCommand implements Command {
         if (!quiet.get()) {
             config.warnings().forEach(terminal.error()::println);
             config.unimplemented().forEach(terminal.error()::println);
+            StartupDryRun.definitionWarnings(config).forEach(terminal.error()::println);
             terminal.out().println("Configuration is valid!");
         }
         return 0;

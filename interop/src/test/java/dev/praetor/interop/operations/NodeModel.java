@@ -25,7 +25,7 @@ final class NodeModel {
     private final Map<String, String> applicationHealth = new HashMap<>();
     private final Map<String, String> results = new HashMap<>();
 
-    /** The TTL checks from the API that have had an update, which survives any restart. */
+    /** The TTL checks that have had an update, which survives any restart. */
     private final Set<String> updated = new HashSet<>();
 
     void register(Service service, boolean replaceChecks) {
@@ -41,9 +41,6 @@ final class NodeModel {
     void register(Check check) {
         checks.put(check.id(), check);
         results.putIfAbsent(check.id(), check.status());
-        if (check.fromFile()) {
-            updated.remove(check.id());
-        }
     }
 
     void deregisterService(String id) {
@@ -71,9 +68,7 @@ final class NodeModel {
 
     void setHealth(String id, String status) {
         (check(id).isProbe() ? applicationHealth : results).put(id, status);
-        if (!check(id).fromFile()) {
-            updated.add(id);
-        }
+        updated.add(id);
     }
 
     /** Applies the files, as both a reload and a start do. They replace API registrations with the same ID. */

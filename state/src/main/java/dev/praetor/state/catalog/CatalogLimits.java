@@ -27,6 +27,10 @@ public final class CatalogLimits {
     /** The size of a tag besides its characters, once a snapshot has been loaded. */
     private static final int TAG_OVERHEAD = 48;
 
+    private static final String TOO_LARGE =
+            "Request is too large: every check stores its node name, service name and service tags, and these"
+                    + " copies may total at most " + MAX_COPIED + " bytes per request; use fewer checks or tags";
+
     private final StateReader state;
 
     /** The largest service that the request has written so far. */
@@ -59,6 +63,11 @@ public final class CatalogLimits {
         return limits.copied;
     }
 
+    /** Returns the error for registering a new service with this many checks, or {@code null}. */
+    public static @Nullable String violation(String node, NodeService service, int checks) {
+        return checks * (node.length() + size(service)) > MAX_COPIED ? TOO_LARGE : null;
+    }
+
     private void addOperation(TxnOp operation) {
         if (operation.service() != null) {
             addService(operation.service().service());
@@ -79,10 +88,7 @@ public final class CatalogLimits {
             copied += Math.max(largestService, stored == null ? 0 : size(stored.service()));
         }
         if (copied > MAX_COPIED) {
-            throw new CommandRejectedException(
-                    "Request is too large: every check stores its node name, service name and service tags, and these"
-                            + " copies may total at most "
-                            + MAX_COPIED + " bytes per request; use fewer checks or tags");
+            throw new CommandRejectedException(TOO_LARGE);
         }
     }
 

@@ -5,7 +5,6 @@ import dev.praetor.agent.local.DefinitionStore;
 import dev.praetor.agent.local.LocalCheck;
 import dev.praetor.agent.local.LocalState;
 import dev.praetor.agent.local.NodeIdentity;
-import dev.praetor.agent.local.Origin;
 import dev.praetor.agent.local.StoreChange;
 import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.proxy.ProxySettings;
@@ -109,8 +108,7 @@ public final class CheckFactory {
         Probe probe = check.type().probe();
         int maximum = settings.outputMaximum(probe);
         return switch (CheckKind.running(probe)) {
-            case TTL ->
-                new TtlCheck(check, resumed, maximum, results, timers, clock, saved -> persist(check.origin(), saved));
+            case TTL -> new TtlCheck(check, resumed, maximum, results, timers, clock, this::persist);
             case ALIAS -> alias(check);
             case HTTP, GRPC, TCP, UDP, H2PING, POSTGRESQL, SCRIPT, DOCKER -> periodic(check, resumed, maximum);
             case OS_SERVICE, MAINTENANCE -> null;
@@ -149,10 +147,8 @@ public final class CheckFactory {
         return new PeriodicCheck(check, schedule, prober, quiet, port, results, timers, clock, executor);
     }
 
-    private void persist(Origin origin, CheckState saved) {
-        if (origin == Origin.API) {
-            store.write(List.of(new StoreChange.PutState(saved))).whenDone(outcome -> {});
-        }
+    private void persist(CheckState saved) {
+        store.write(List.of(new StoreChange.PutState(saved))).whenDone(outcome -> {});
     }
 
     private void warnAboutShortDurations(LocalCheck check) {

@@ -59,8 +59,10 @@ record DefinitionChange(LocalSnapshot after, Set<String> services, Set<String> c
         }
         for (String id : checks) {
             LocalCheck check = state.check(id);
-            if (check == null || check.origin() != Origin.API) {
+            if (check == null) {
                 changes.add(new StoreChange.DropCheck(id));
+            } else if (check.origin() != Origin.API) {
+                changes.add(new StoreChange.DropCheckDefinition(id));
             }
         }
         return changes;

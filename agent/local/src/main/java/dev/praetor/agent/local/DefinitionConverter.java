@@ -4,10 +4,13 @@ import dev.praetor.agent.definition.ConfiguredDefinitionException;
 import dev.praetor.agent.definition.ServiceDefinition;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.check.CheckDefinition;
+import dev.praetor.check.CheckDefinitionBuilder;
 import dev.praetor.check.CheckType;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +46,8 @@ record DefinitionConverter(String node, CheckRunners runners, SidecarSettings si
     }
 
     /**
-     * Applies the configuration files to a state.
+     * Applies the configuration files to a state. A service that the servers would reject is skipped with its checks,
+     * because Consul and earlier releases start with it. If it is running, it keeps its previous definition.
      *
      * @param assigned the ports from before a start, or null for a reload, whose state has them
      * @throws ConfiguredDefinitionException if a definition is invalid
@@ -55,26 +59,65 @@ record DefinitionConverter(String node, CheckRunners runners, SidecarSettings si
             List<CheckDefinition> checks) {
         SidecarPorts ports = ports(state, assigned == null ? AssignedPorts.NONE : assigned, services);
         List<Registration> registrations = new ArrayList<>();
+        Set<String> skipped = new HashSet<>();
         for (ServiceDefinition service : services) {
             try {
                 reject(service.name().isEmpty() ? "Service name missing" : null);
-                registrations.addAll(convert(service, service.token(), Origin.CONFIG, ports::assign));
+                // A sidecar is skipped with its service, but not the other way around.
+                boolean skip = false;
+                for (Registration each : convert(service, service.token(), Origin.CONFIG, ports::assign)) {
+                    skip |= ServiceRules.rejection(
+                                    node,
+                                    each.service().service(),
+                                    each.checks().size())
+                            != null;
+                    if (skip) {
+                        skipped.add(each.service().id());
+                        registrations.addAll(
+                                0,
+                                Registration.configuredIn(state, each.service().id()));
+                    } else {
+                        registrations.add(each);
+                    }
+                }
             } catch (DefinitionRejectedException cause) {
                 throw new ConfiguredDefinitionException((assigned == null ? "Failed reloading services: " : "")
                         + "Failed to register service " + GoQuote.quote(service.name()) + ": " + cause.getMessage());
             }
         }
-        validateChecks(state, registrations, checks, assigned == null ? "Failed reloading checks: " : "");
-        return Reconfiguration.apply(node, state, registrations, checks);
-    }
-
-    private void validateChecks(
-            LocalSnapshot state, List<Registration> services, List<CheckDefinition> checks, String errorPrefix) {
         Set<String> ids = new HashSet<>();
-        services.forEach(registration -> ids.add(registration.service().id()));
+        registrations.forEach(registration -> ids.add(registration.service().id()));
         state.services().values().stream()
                 .filter(each -> each.origin() == Origin.API)
                 .forEach(each -> ids.add(each.id()));
+        skipped.removeAll(ids);
+        List<CheckDefinition> kept = checks.stream()
+                .filter(check -> !skipped.contains(check.serviceId()))
+                .toList();
+        validateChecks(ids, kept, assigned == null ? "Failed reloading checks: " : "");
+        return Reconfiguration.apply(node, state, registrations, withIds(kept));
+    }
+
+    /**
+     * Names each check that has only a service ID, because the catalog needs a check ID. Skipping the check instead would
+     * leave its service passing.
+     */
+    private static List<CheckDefinition> withIds(List<CheckDefinition> checks) {
+        Map<String, Integer> counts = new HashMap<>();
+        List<CheckDefinition> named = new ArrayList<>();
+        for (CheckDefinition check : checks) {
+            if (check.effectiveId().isEmpty()) {
+                String service = check.serviceId();
+                String name = "service:" + service + ":unnamed-" + counts.merge(service, 1, Integer::sum);
+                named.add(CheckDefinitionBuilder.from(check).name(name).build());
+            } else {
+                named.add(check);
+            }
+        }
+        return named;
+    }
+
+    private void validateChecks(Set<String> ids, List<CheckDefinition> checks, String errorPrefix) {
         for (CheckDefinition check : checks) {
             String reason = runners.rejection(check.type(), Origin.CONFIG);
             if (!check.serviceId().isEmpty() && !ids.contains(check.serviceId())) {

@@ -131,6 +131,7 @@ public final class FileStore implements DefinitionStore, AutoCloseable {
                 drop(checks, id);
                 drop(states, id);
             }
+            case StoreChange.DropCheckDefinition(String id) -> drop(checks, id);
             case StoreChange.PutState(CheckState state) -> putState(state);
             case StoreChange.PutSentTags(SentTags tags) ->
                 put(sentTags, tags.serviceId(), tags, SentTagsCodec.INSTANCE);

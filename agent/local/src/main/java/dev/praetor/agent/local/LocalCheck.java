@@ -77,15 +77,14 @@ public record LocalCheck(
 
     /**
      * Returns this check as the replacement of one with the same ID. It keeps the exposed port, and the status and
-     * output until the next result (semantics.md 5.10).
-     * {@code Status} in the definition applies only to a new check, or to one of another kind.
+     * output until the next result (semantics.md 5.10). {@code Status} in the definition applies only to a new check, or
+     * to one of another kind. The deregistration timeout starts over, because the failure may be a former process's.
      */
     LocalCheck replacing(@Nullable LocalCheck existing) {
         if (existing == null || (!type.status().isEmpty() && kind() != existing.kind())) {
             return this;
         }
-        return with(existing.check.status(), existing.check.output(), existing.criticalSinceNanos)
-                .exposedAt(existing.check.exposedPort());
+        return with(existing.check.status(), existing.check.output(), null).exposedAt(existing.check.exposedPort());
     }
 
     public CheckKind kind() {

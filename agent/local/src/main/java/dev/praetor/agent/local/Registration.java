@@ -49,6 +49,19 @@ record Registration(LocalService service, List<LocalCheck> checks) {
         return new Registration(local, checks);
     }
 
+    /** Returns a service with its checks as the files last defined it, or nothing if they did not. */
+    static List<Registration> configuredIn(LocalSnapshot state, String id) {
+        LocalService service = state.service(id);
+        if (service == null || service.origin() != Origin.CONFIG) {
+            return List.of();
+        }
+        return List.of(new Registration(
+                service,
+                state.checksOf(id).stream()
+                        .filter(check -> check.origin() == Origin.CONFIG)
+                        .toList()));
+    }
+
     /** @param replaceExistingChecks whether to remove the service's other checks */
     LocalSnapshot addTo(LocalSnapshot state, boolean replaceExistingChecks) {
         LocalSnapshot next = replaceExistingChecks ? state.withoutServiceAndChecks(service.id()) : state;

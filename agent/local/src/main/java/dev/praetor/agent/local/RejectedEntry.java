@@ -6,4 +6,10 @@ package dev.praetor.agent.local;
  * @param description such as {@code service web-1}
  * @param serviceName the service that a caller must be able to read to see this; empty for the node and its checks
  */
-public record RejectedEntry(String description, String serviceName, String reason) {}
+public record RejectedEntry(String description, String serviceName, String reason) {
+
+    /** Returns the entry and the reason on one line. */
+    public String summary() {
+        return description + " (" + reason.strip().replaceAll("\\s+", " ") + ")";
+    }
+}

@@ -1,5 +1,6 @@
 package dev.praetor.agent.local;
 
+import dev.praetor.check.CheckKind;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.heartbeat.RestartNotice;
 import java.util.ArrayList;
@@ -12,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Restores persisted definitions at startup (semantics.md 5.4 and 5.12). The configuration is applied to the persisted
  * {@link #services} as in a reload, and {@link #withChecks} then completes the state. A configured check replaces a
- * persisted one with the same ID, and checks of missing services are dropped. Persisted checks start critical, except
- * those with a saved result and TTL checks whose last update is still valid. Not thread-safe.
+ * persisted one with the same ID, and checks of missing services are dropped. A check resumes from its saved result, and
+ * a TTL check also from an update that is still valid. Other persisted checks start critical. Not thread-safe.
  */
 final class Restoration {
 
@@ -57,8 +58,7 @@ final class Restoration {
     LocalSnapshot withChecks(LocalSnapshot configured) {
         LocalSnapshot next = configured;
         for (LocalCheck check : configured.checks().values()) {
-            valid.remove(check.id());
-            next = next.with(withPort(savedState(check) == null ? check : withInitialStatus(check)));
+            next = next.with(withPort(stateOf(check) == null ? check : withInitialStatus(check)));
         }
         for (LocalService service : stored.services()) {
             if (Objects.requireNonNull(configured.service(service.id())).origin() == Origin.CONFIG) {
@@ -66,11 +66,19 @@ final class Restoration {
             }
         }
         for (LocalCheck check : stored.checks()) {
-            if (next.lacksServiceOf(check) || configured.check(check.id()) != null) {
+            if (configured.check(check.id()) != null) {
+                outdated.add(new StoreChange.DropCheckDefinition(check.id()));
+            } else if (next.lacksServiceOf(check)) {
                 outdated.add(new StoreChange.DropCheck(check.id()));
             } else {
                 // The node may have been renamed since the check was saved.
                 next = next.with(withPort(withInitialStatus(check).onNode(node)));
+            }
+        }
+        for (CheckState state : stored.states()) {
+            if (next.check(state.checkId()) == null) {
+                // Its definition was removed while the agent was down.
+                outdated.add(new StoreChange.DropCheck(state.checkId()));
             }
         }
         return next;
@@ -93,7 +101,7 @@ final class Restoration {
     @Nullable
     CheckState stateOf(LocalCheck check) {
         CheckState state = savedState(check);
-        return state == null ? valid.get(check.id()) : state;
+        return state == null && check.kind() == CheckKind.TTL ? valid.get(check.id()) : state;
     }
 
     /**

@@ -5,11 +5,13 @@ import dev.praetor.agent.definition.MetadataRules;
 import dev.praetor.agent.definition.ServiceDefinition;
 import dev.praetor.check.CheckRules;
 import dev.praetor.check.CheckType;
+import dev.praetor.model.catalog.CatalogRules;
+import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.catalog.Weights;
+import dev.praetor.state.catalog.CatalogLimits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +19,6 @@ import org.jspecify.annotations.Nullable;
 public final class ServiceRules {
 
     private static final int MAX_WEIGHT = 65_535;
-    private static final Set<String> ANY_ADDRESS = Set.of("0.0.0.0", "::", "[::]");
 
     private ServiceRules() {}
 
@@ -28,10 +29,7 @@ public final class ServiceRules {
         if (definition.name().isEmpty()) {
             return "Missing service name";
         }
-        if (ANY_ADDRESS.contains(definition.address())) {
-            return "Invalid service address";
-        }
-        return null;
+        return CatalogRules.addressViolation(definition.address());
     }
 
     /** Returns the complete error message for an invalid definition, or {@code null}. */
@@ -79,6 +77,25 @@ public final class ServiceRules {
         }
         List<String> kindErrors = KindRules.violations(sidecar);
         return kindErrors.isEmpty() ? null : "Failed Validation: " + combined(kindErrors);
+    }
+
+    /**
+     * Returns a service and its sidecar if the servers would reject them on this node. This is the last rule for an API
+     * registration, and the reason to skip a configured one.
+     */
+    public static List<RejectedEntry> rejections(String node, ServiceDefinition definition) {
+        return Stream.concat(Stream.of(definition), Stream.ofNullable(Sidecars.of(definition)))
+                .flatMap(each -> Stream.ofNullable(rejection(
+                        node, Conversions.service(each), each.allChecks().size())))
+                .toList();
+    }
+
+    static @Nullable RejectedEntry rejection(String node, NodeService service, int checks) {
+        String reason = CatalogRules.violation(service);
+        if (reason == null) {
+            reason = CatalogLimits.violation(node, service, checks);
+        }
+        return reason == null ? null : new RejectedEntry("service " + service.id(), service.service(), reason);
     }
 
     private static @Nullable String weightsViolation(@Nullable Weights weights) {

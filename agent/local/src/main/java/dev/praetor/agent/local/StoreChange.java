@@ -12,6 +12,9 @@ public sealed interface StoreChange {
     /** Deletes a check and its state. */
     record DropCheck(String id) implements StoreChange {}
 
+    /** Deletes a check but keeps its state, because a configuration file defines it now. */
+    record DropCheckDefinition(String id) implements StoreChange {}
+
     record PutState(CheckState state) implements StoreChange {}
 
     record PutSentTags(SentTags tags) implements StoreChange {}

@@ -103,6 +103,35 @@ class ReconfigurationTest {
     }
 
     @Test
+    void skipsOnlyTheServicesThatTheServersWouldReject() {
+        String badSidecar = "{\"sidecar_service\":{\"proxy\":{\"upstreams\":[{\"destination_name\":\"db\"}]}}}";
+        reconfigure(
+                List.of(
+                        "{\"name\":\"bad\",\"address\":\"0.0.0.0\",\"connect\":{\"sidecar_service\":{\"address\":\"::1\"}}}",
+                        "{\"name\":\"web\",\"port\":80,\"connect\":" + badSidecar + "}"),
+                List.of("{\"id\":\"c\",\"ttl\":\"1h\",\"service_id\":\"bad\"}"));
+        assertThat(state.snapshot().services()).containsOnlyKeys("web");
+        assertThat(state.snapshot().checks()).isEmpty();
+    }
+
+    @Test
+    void aRunningServiceKeepsItsDefinitionIfTheServersWouldRejectTheNewOne() {
+        reconfigure(List.of("{\"name\":\"w\",\"check\":{\"id\":\"a\",\"ttl\":\"1h\"}}"), List.of());
+        setStatus("a", "passing");
+        LocalSnapshot before = state.snapshot();
+        reconfigure(List.of("{\"name\":\"w\",\"address\":\"::\"}"), List.of());
+        assertThat(state.snapshot()).isSameAs(before);
+    }
+
+    @Test
+    void checksThatHaveOnlyAServiceIdGetIdsOfTheirOwn() {
+        String check = "{\"ttl\":\"1h\",\"service_id\":\"w\"}";
+        reconfigure(List.of("{\"name\":\"w\",\"check\":{\"ttl\":\"1h\"}}"), List.of(check, check));
+        assertThat(state.snapshot().checks())
+                .containsOnlyKeys("service:w", "service:w:unnamed-1", "service:w:unnamed-2");
+    }
+
+    @Test
     void invalidDefinitionChangesNothing() {
         reconfigure(List.of("{\"name\":\"w\"}"), List.of());
         LocalSnapshot before = state.snapshot();

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** semantics.md 5.10 and 5.11, and the transcripts agent-service-checks and agent-maintenance. */
@@ -81,7 +82,7 @@ class RegistrarTest {
     }
 
     @Test
-    void registeringAFailedCheckAgainDoesNotRestartItsDeregistrationTimeout() {
+    void registeringAFailedCheckAgainKeepsItsResultAndRestartsItsDeregistrationTimeout() {
         CheckDefinition check = CheckTypes.definition("\"TTL\":\"1h\",\"Status\":\"passing\"");
         assertSucceeds(registrar.registerCheck(check, "", Origin.API));
         assertThat(status("x")).isEqualTo("passing");
@@ -90,7 +91,7 @@ class RegistrarTest {
         assertThat(state.snapshot().check("x"))
                 .extracting(
                         each -> each.check().status(), each -> each.check().output(), LocalCheck::criticalSinceNanos)
-                .containsExactly("critical", "down", 7L);
+                .containsExactly("critical", "down", null);
     }
 
     @Test
@@ -247,6 +248,32 @@ class RegistrarTest {
         assertThat(state.snapshot().checks().values())
                 .extracting(each -> each.check().node())
                 .containsExactly("n");
+    }
+
+    @Test
+    void configuredTtlChecksResumeFromTheirLastUpdate() {
+        List<CheckState> states = Stream.of("service:job", "x", "probe", "removed")
+                .map(id -> new CheckState(id, "said", "warning", 1_001))
+                .toList();
+        registrar.start(
+                new StoredDefinitions(List.of(), List.of(), states, List.of()),
+                List.of(ServiceRulesTest.service(
+                        "{\"Name\":\"job\",\"Check\":{\"TTL\":\"1h\",\"Status\":\"passing\"}}")),
+                List.of(
+                        CheckTypes.definition("\"TTL\":\"1h\""),
+                        CheckTypes.definition("\"ID\":\"probe\",\"TCP\":\"127.0.0.1:1\",\"Interval\":\"1h\"")),
+                List.of(),
+                1_000);
+        assertThat(List.of(status("service:job"), status("x"), status("probe")))
+                .containsExactly("warning", "warning", "critical");
+        assertThat(runners.calls).containsExactly("start probe", "resume service:job", "resume x");
+        assertThat(written).containsExactly(new StoreChange.DropCheck("removed"));
+
+        written.clear();
+        assertSucceeds(registrar.reconfigure(List.of(), List.of(CheckTypes.definition("\"TTL\":\"2h\""))));
+        assertThat(written)
+                .contains(new StoreChange.DropCheck("service:job"))
+                .doesNotContain(new StoreChange.DropCheck("x"));
     }
 
     @Test

@@ -10,8 +10,10 @@ import dev.praetor.model.wire.JsonException;
 import dev.praetor.model.wire.JsonMode;
 import dev.praetor.model.wire.JsonReader;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
 
 /** http-api.md row 61 and 1.6, and the transcript agent-service. */
@@ -24,6 +26,17 @@ class ServiceRulesTest {
 
     private static String violation(String json) {
         return ServiceRules.violation(service(json));
+    }
+
+    @Test
+    void rejectsAServiceThatIsTooLargeForTheCatalog() {
+        String tags = String.join(",", Collections.nCopies(1_000, "\"t\""));
+        IntFunction<ServiceDefinition> withChecks = count -> service("{\"Name\":\"web\",\"Tags\":[" + tags
+                + "],\"Checks\":[" + String.join(",", Collections.nCopies(count, "{\"TTL\":\"1h\"}")) + "]}");
+        assertThat(ServiceRules.rejections("n", withChecks.apply(171))).isEmpty();
+        assertThat(ServiceRules.rejections("n", withChecks.apply(172)))
+                .singleElement()
+                .satisfies(rejected -> assertThat(rejected.reason()).startsWith("Request is too large"));
     }
 
     @Test

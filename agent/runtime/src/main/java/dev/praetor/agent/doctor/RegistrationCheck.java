@@ -23,8 +23,7 @@ final class RegistrationCheck {
         rejected.stream()
                 .filter(each -> readable.test(each.serviceName()))
                 .limit(MAX_SHOWN)
-                .forEach(each -> parts.add(
-                        each.description() + " (" + each.reason().strip().replaceAll("\\s+", " ") + ")"));
+                .forEach(each -> parts.add(each.summary()));
         if (parts.size() < rejected.size()) {
             parts.add(rejected.size() - parts.size() + " not shown");
         }

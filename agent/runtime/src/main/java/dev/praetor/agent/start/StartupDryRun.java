@@ -5,6 +5,7 @@ import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.key.ServiceKeys;
 import dev.praetor.agent.definition.ConfiguredDefinitions;
 import dev.praetor.agent.definition.ServiceDefinition;
+import dev.praetor.agent.local.DefinitionWarnings;
 import dev.praetor.agent.local.Origin;
 import dev.praetor.agent.tls.AgentTls;
 import dev.praetor.agent.watch.ConfiguredWatch;
@@ -14,6 +15,7 @@ import dev.praetor.base.tls.TlsException;
 import dev.praetor.check.CheckDefinition;
 import dev.praetor.check.CheckKind;
 import dev.praetor.check.CheckType;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +38,19 @@ public final class StartupDryRun {
      */
     public static void check(RuntimeConfig config) throws StartException {
         new StartupDryRun(config).check();
+    }
+
+    /** Returns the warnings that the agent would log about the services and checks of a valid configuration. */
+    public static List<String> definitionWarnings(RuntimeConfig config) {
+        return DefinitionWarnings.of(
+                        config.node().name(),
+                        config.get(ServiceKeys.SERVICES).stream()
+                                .map(ConfiguredDefinitions::service)
+                                .toList(),
+                        config.get(ServiceKeys.CHECKS).stream()
+                                .map(ConfiguredDefinitions::check)
+                                .toList())
+                .messages();
     }
 
     private void check() throws StartException {

@@ -64,6 +64,7 @@ public record ServiceRegister(LocalApi api) implements Handler {
     }
 
     private Reply<Response> register(Request request, ServiceDefinition definition) {
+        ServiceRules.rejections(api.node().name(), definition).forEach(each -> rejectIfViolated(each.reason()));
         try {
             return LocalApi.emptyAfter(api.registrar()
                     .registerService(definition, api.tokenToStore(request), Origin.API, replacesChecks(request)));
