@@ -63,7 +63,8 @@ final class ErrorRulesTest {
             "DurableFile",
             "LoadBalancingInterceptor",
             "net\\.Probe",
-            "Remedies");
+            "Remedies",
+            "SnapshotRetries");
 
     /** Also covers messages that arrive as an argument, a gRPC status or an HTTP body. */
     @ArchTest

@@ -13,6 +13,7 @@ import java.io.PrintStream;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
@@ -25,6 +26,11 @@ final class LockContender implements AutoCloseable {
     private static final Logger CLIENT_LOG = Logger.getLogger("dev.praetor.client");
     private static final Pattern JOB = Pattern.compile("working as (\\d+)\n");
 
+    /** Numbers the starts and stops of all contenders. */
+    private static final AtomicLong EVENTS = new AtomicLong();
+
+    private static final long NEVER = Long.MAX_VALUE;
+
     enum Kind {
         COMMAND_LOCK,
         COMMAND_SEMAPHORE,
@@ -32,7 +38,21 @@ final class LockContender implements AutoCloseable {
         JAVA_ELECTION
     }
 
-    private final ByteArrayOutputStream output = new ByteArrayOutputStream();
+    private final AtomicLong startedAt = new AtomicLong(NEVER);
+    private final AtomicLong stoppedAt = new AtomicLong(NEVER);
+    private final ByteArrayOutputStream output = new ByteArrayOutputStream() {
+        @Override
+        public void flush() {
+            String text = toString(UTF_8);
+            if (text.contains("working")) {
+                startedAt.compareAndSet(NEVER, EVENTS.incrementAndGet());
+            }
+            // The command reports its job's end before it releases the lock.
+            if (text.contains("stopped") || text.contains("signal: ")) {
+                stoppedAt.compareAndSet(NEVER, EVENTS.incrementAndGet());
+            }
+        }
+    };
     private final PrintStream out = new PrintStream(output, true, UTF_8);
     private final Runnable stop;
 
@@ -109,6 +129,16 @@ final class LockContender implements AutoCloseable {
     /** Returns what has happened so far: {@code working}, {@code stopped} or {@code rejected}, and any errors. */
     String output() {
         return output.toString(UTF_8);
+    }
+
+    /** Returns the position of its first start among the events of all contenders. */
+    long startedAt() {
+        return startedAt.get();
+    }
+
+    /** Like {@link #startedAt}, for its first stop. */
+    long stoppedAt() {
+        return stoppedAt.get();
     }
 
     @Override

@@ -36,19 +36,28 @@ abstract class LockSituationsContract extends SecuredAgentContract {
     /** @param outcome {@code stopped}, {@code working}, or the error of a contender that must not start */
     private record Situation(String name, Consumer<Job> change, String outcome) {}
 
-    /** The holders that must keep working come last, so that they are checked after the others' deadlines have passed. */
-    private static final List<Situation> WHILE_HELD = List.of(
+    private static final Situation SESSION_DESTROYED =
+            new Situation("session destroyed", Job::destroySession, "stopped");
+
+    /** The manual allows the holder about a second to notice these. */
+    private static final List<Situation> NOTICED_AT_ONCE = List.of(
             new Situation("key deleted", job -> job.send("DELETE", "kv/" + job.prefix + "/.lock", ""), "stopped"),
             new Situation("prefix deleted", Job::deletePrefix, "stopped"),
             new Situation("released with the holder's session", Job::release, "stopped"),
-            new Situation("session destroyed", Job::destroySession, "stopped"),
-            new Situation("taken by another session", Job::takeOver, "stopped"),
+            SESSION_DESTROYED,
+            new Situation("taken by another session", Job::takeOver, "stopped"));
+
+    /** The holder stops after 15 seconds of denials. */
+    private static final Situation READS_DENIED = new Situation(
+            "key:read removed, then prefix deleted",
+            job -> job.permit("write", "deny").deletePrefix(),
+            "stopped");
+
+    /** The holders that must keep working come last, so that they are checked after the others' deadlines have passed. */
+    private static final List<Situation> NOTICED_LATER_OR_HARMLESS = List.of(
             new Situation("token deleted", Job::deleteToken, "stopped"),
             new Situation("session:write removed", job -> job.permit("read", "write"), "stopped"),
-            new Situation(
-                    "key:read removed, then prefix deleted",
-                    job -> job.permit("write", "deny").deletePrefix(),
-                    "stopped"),
+            READS_DENIED,
             new Situation(
                     "key:write removed", job -> job.permit("write", "read").overwrite(), "working"),
             new Situation("value overwritten", Job::overwrite, "working"),
@@ -69,26 +78,63 @@ abstract class LockSituationsContract extends SecuredAgentContract {
         contenders.clear();
     }
 
-    /** All holders run at once, because several situations take a session's TTL. They share one restore. */
+    /**
+     * All holders run at once, because several situations take a session's TTL. They share one restore.
+     *
+     * <p>The order of events stands in for timing. A loss that must be noticed at once comes before the end of a 15-second
+     * wait that began later. Tests with a manual clock, such as {@code LockOutageTest}, check the exact deadlines.
+     */
     @TestFactory
     Stream<DynamicTest> holderStopsOnlyIfTheKeyMayNoLongerNameItsSession() {
         List<Case> later = cases(List.of(OLDER_SNAPSHOT));
-        List<Case> earlier = cases(WHILE_HELD);
+        List<Case> earlier = cases(Stream.concat(NOTICED_AT_ONCE.stream(), NOTICED_LATER_OR_HARMLESS.stream())
+                .toList());
         hold(earlier);
         byte[] snapshot = admin.request("GET", "/v1/snapshot").body();
         hold(later);
         assertThat(admin.request("PUT", "/v1/snapshot", snapshot).status()).isEqualTo(200);
         earlier.forEach(Case::apply);
-        return Stream.concat(later.stream(), earlier.stream())
+        List<DynamicTest> successions =
+                only(SESSION_DESTROYED, earlier).map(this::succession).toList();
+        Job waiting = only(READS_DENIED, earlier)
+                .map(Case::job)
+                .filter(job -> job.kind == Kind.COMMAND_LOCK)
+                .findFirst()
+                .orElseThrow();
+        Stream<DynamicTest> outcomes = Stream.concat(later.stream(), earlier.stream())
                 .map(each -> dynamicTest(each.name(), () -> {
-                    if (each.situation.outcome.equals("stopped")) {
-                        each.job.awaitOutput("stopped");
-                    } else {
+                    if (each.situation.outcome.equals("working")) {
                         assertThat(each.job.output())
                                 .containsOnlyOnce("working")
                                 .doesNotContain("stopped", "notified");
+                        return;
+                    }
+                    each.job.awaitOutput("stopped");
+                    if (!NOTICED_LATER_OR_HARMLESS.contains(each.situation)) {
+                        eventually(() -> assertThat(each.job.holder().stoppedAt())
+                                .isLessThan(waiting.holder().stoppedAt()));
                     }
                 }));
+        return Stream.concat(outcomes, successions.stream());
+    }
+
+    private static Stream<Case> only(Situation situation, List<Case> cases) {
+        return cases.stream().filter(each -> each.situation.equals(situation));
+    }
+
+    /** Starts a contender for each slot now. The last of them can start only in place of the former holder. */
+    private DynamicTest succession(Case lost) {
+        Job job = lost.job;
+        List<LockContender> next = Stream.generate(job::contend)
+                .limit(job.kind == Kind.COMMAND_SEMAPHORE ? 2 : 1)
+                .toList();
+        return dynamicTest(lost.name() + ", and the next holder starts after it has stopped", () -> {
+            job.awaitOutput("stopped");
+            // A candidate may have been elected again.
+            job.holder().close();
+            eventually(() -> assertThat(next).allMatch(each -> each.startedAt() < Long.MAX_VALUE));
+            assertThat(next).anyMatch(each -> each.startedAt() > job.holder().stoppedAt());
+        });
     }
 
     @TestFactory
@@ -225,9 +271,18 @@ abstract class LockSituationsContract extends SecuredAgentContract {
         }
 
         Job start() {
-            contender = Optional.of(new LockContender(kind, agent, token.secretId(), prefix));
-            contenders.add(contender.get());
+            contender = Optional.of(contend());
             return this;
+        }
+
+        LockContender contend() {
+            LockContender started = new LockContender(kind, agent, token.secretId(), prefix);
+            contenders.add(started);
+            return started;
+        }
+
+        LockContender holder() {
+            return contender.orElseThrow();
         }
 
         /** Lets other sessions take the lock or both slots, and returns once the contender has begun to compete. */

@@ -78,6 +78,37 @@ final class SettingsDoctorTest {
     }
 
     @Test
+    @Cures(Problem.BACKUP_KEYS_UNLISTED)
+    void namesTheBackupKeyThatHasOutlivedItsServer() throws Exception {
+        String oldKey = "age1x39yzk9654cp267nu07h2lne5wmg2vpnl7qgtkugk7pasxtc4exs9x55ud";
+        String newKey = "age1wv0mxqfg9pr9jaaxtxlrmnpfr773gct7ez493wpmn90k6c7yvuuqvfrrt2";
+        String block =
+                schedule("backups").replace("embedded = true", "embedded = true\nsnapshot { recipients = [\"KEY\"] }");
+        try (Node s1 = new Node(directory, "s1", "127.0.0.1");
+                Node s2 = new Node(directory, "s2", "127.0.0.2")) {
+            s1.configure("role", "server = true\nbootstrap = true")
+                    .configure("backup", block.replace("KEY", oldKey))
+                    .start();
+            eventually(
+                    () -> assertThat(s1.doctor().run("doctor").output()).contains("The servers encrypt to " + oldKey));
+            s2.configure("role", "server = true\nperformance { raft_multiplier = 1 }")
+                    .configure("backup", block.replace("KEY", newKey))
+                    .retryJoin(s1)
+                    .start();
+            eventually(() -> assertThat(s1.doctor().prepare("operator", "raft", "list-peers"))
+                    .containsPattern("\ns2 .* true "));
+            s1.doctor().run("leave").assertSuccess();
+
+            Fix unlisted = s2.doctor().finds(Problem.BACKUP_KEYS_UNLISTED, "Keep the private keys");
+            assertThat(unlisted.message()).contains(oldKey).doesNotContain(newKey);
+            unlisted.run();
+            unlisted.clears();
+            eventually(
+                    () -> assertThat(s2.doctor().run("doctor").output()).contains("The servers encrypt to " + newKey));
+        }
+    }
+
+    @Test
     @Cures({Problem.PREFIX_FULL, Problem.INVALID_VALUES})
     void keyRulesReachEveryServerAndNameTheDataThatPredatesThem() throws Exception {
         try (Node s1 = new Node(directory, "s1", "127.0.0.1");

@@ -2,6 +2,7 @@ package dev.praetor.interop.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.praetor.interop.agent.Executable;
 import dev.praetor.interop.agent.TestAgent;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that the agent and CLI commands survive whatever their child processes do with signals and terminals. */
@@ -142,6 +144,103 @@ final class ChildProcessSignalsTest {
                 terminal ? List.of("script", "-qec", pipeline, "/dev/null") : List.of("setsid", "sh", "-c", pipeline));
         assertThat(lock.waitFor(60, TimeUnit.SECONDS)).isTrue();
         assertThat(Files.readString(output)).containsSubsequence("\"Session\"", "releasing lock", "Cleanup succeeded");
+    }
+
+    /**
+     * The worker is an orphan before anything signals it, has none of the job's variables, and may have left its session.
+     * When it is told to stop, it reads the lock's key, and leaves a last process behind that takes a little longer.
+     */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "env -i | kill -s TERM $PPID; sleep 600",
+                "env -i setsid | kill -s KILL $$",
+                "env -i setsid | kill -s TERM 0",
+                "env -i setsid | trap exit TERM; kill -s TERM 0"
+            })
+    void lockReleasesOnlyAfterEveryOrphanHasExited(String wrapper, String ending, @TempDir Path work) throws Exception {
+        Path worker = Files.writeString(work.resolve("worker"), """
+            trap '(sleep 0.3; curl -s "$1/v1/kv/$2/.lock") & exit' TERM
+            : >"$0.started"
+            while [ -e "$0" ]; do sleep 0.1; done
+            """);
+        String key = work.getFileName().toString();
+        String job = "(%s sh %s $CONSUL_HTTP_ADDR %s &); until [ -e %s.started ]; do sleep 0.05; done; %s"
+                .formatted(wrapper, worker, key, worker, ending);
+        Path output = work.resolve("output");
+        assertThat(start(output, "lock", "-verbose", key, job).waitFor(60, TimeUnit.SECONDS))
+                .isTrue();
+        assertThat(Files.readString(output)).containsSubsequence("\"Session\"", "Cleanup succeeded");
+    }
+
+    /** The command may not signal the worker, as after {@code sudo}, because it lacks that capability. */
+    @Test
+    void lockHoldsOnWhileAProcessSurvivesSigkill(@TempDir Path work) throws Exception {
+        assumeTrue(Files.getAttribute(work, "unix:uid").equals(0), "needs root");
+        String worker = "setpriv --reuid=65534 sh -c 'echo worker $$; kill -s STOP $$'";
+        Path output = work.resolve("output");
+        Process lock = start(
+                output,
+                List.of(
+                        "setsid",
+                        "setpriv",
+                        "--bounding-set=-kill",
+                        Executable.path(),
+                        "lock",
+                        "survivor",
+                        worker + "; true"));
+        await().atMost(TIMEOUT).until(() -> Files.readString(output).matches("(?s).*worker \\d+\n"));
+        long id = Long.parseLong(
+                Files.readString(output).replaceFirst("(?s).*worker ", "").strip());
+        ProcessHandle survivor = ProcessHandle.of(id).orElseThrow();
+        try {
+            signal("TERM", lock);
+            await().atMost(TIMEOUT).until(() -> Files.readString(output).contains("survived SIGKILL: [" + id + "]"));
+            assertThat(agent.get("/v1/kv/survivor/.lock").body()).contains("\"Session\"");
+            assertThat(lock.isAlive()).isTrue();
+        } finally {
+            survivor.destroyForcibly();
+        }
+        assertThat(lock.waitFor(60, TimeUnit.SECONDS)).isTrue();
+        assertThat(agent.get("/v1/kv/survivor/.lock").statusCode()).isEqualTo(404);
+    }
+
+    /** A zombie would keep its entry in {@code /proc}. More orphans exit together with the job. */
+    @Test
+    void lockReapsOrphansAndStillReportsTheJobsStatus(@TempDir Path work) throws Exception {
+        String job = "id=$(sleep 0.1 & echo $!); while [ -e /proc/$id ]; do sleep 0.05; done;"
+                + " for _ in 1 2 3 4 5 6 7 8; do true & done; exit 3";
+        Path output = work.resolve("output");
+        Process lock = start(output, "lock", "-child-exit-code", "reap", job);
+        assertThat(lock.waitFor(60, TimeUnit.SECONDS)).isTrue();
+        assertThat(lock.exitValue()).isEqualTo(2);
+        assertThat(Files.readString(output)).contains("exit status 3");
+    }
+
+    /** The shell's background process becomes a child of the command, but it is not part of the job. */
+    @Test
+    void lockSparesTheChildrenThatItHasInherited(@TempDir Path work) throws Exception {
+        Path output = work.resolve("output");
+        String script = "(until [ -e $1/go ] || [ ! -e $1 ]; do sleep 0.1; done; echo survived) &"
+                + " exec \"$0\" lock inherited '(sleep 600 & echo $! >'$1'/id); kill -s KILL $$'";
+        Process lock = start(output, List.of("setsid", "sh", "-c", script, Executable.path(), work.toString()));
+        assertThat(lock.waitFor(60, TimeUnit.SECONDS)).isTrue();
+        assertThat(Path.of("/proc", Files.readString(work.resolve("id")).strip()))
+                .doesNotExist();
+        Files.createFile(work.resolve("go"));
+        await().atMost(TIMEOUT).until(() -> Files.readString(output).contains("survived"));
+    }
+
+    /** The job is the service itself, so it may notify the service manager. */
+    @Test
+    void lockPassesOnTheCallersEnvironment(@TempDir Path work) throws Exception {
+        Path output = work.resolve("output");
+        List<String> command = new ArrayList<>(List.of("env", "-u", "LANG", "-u", "LC_ALL", "-u", "LC_CTYPE"));
+        command.addAll(List.of("NOTIFY_SOCKET=" + work, Executable.path(), "lock", "environment"));
+        command.add("echo \"$NOTIFY_SOCKET ${LC_CTYPE-unset} ${LC_ALL-unset}\"");
+        assertThat(start(output, command).waitFor(60, TimeUnit.SECONDS)).isTrue();
+        assertThat(Files.readString(output)).contains(work + " unset unset\n");
     }
 
     @Test

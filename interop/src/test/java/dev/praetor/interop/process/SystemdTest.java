@@ -107,6 +107,29 @@ final class SystemdTest {
     }
 
     @Test
+    void scriptsInheritNeitherSystemdsVariablesNorTheLaunchersLocale() throws IOException {
+        List<String> flags = List.of("-dev", "-enable-script-checks");
+        try (TestAgent agent = TestAgent.launch(wrapper(), directory, flags)) {
+            agent.awaitLeader();
+            Path seen = directory.resolve("environment");
+            assertThat(agent.put("/v1/agent/check/register", """
+                {"Name": "env", "Interval": "1s", "Args": ["sh", "-c", "env >$0.new; mv $0.new $0", "%s"]}
+                """.formatted(seen))
+                            .statusCode())
+                    .isEqualTo(200);
+            Awaitility.await().until(() -> Files.exists(seen));
+            assertThat(Files.readAllLines(seen))
+                    .contains("LC_ALL=C", "CREDENTIALS_DIRECTORY=/credentials")
+                    .map(line -> line.split("=", 2)[0])
+                    .doesNotContain("NOTIFY_SOCKET", "PRAETOR_RELOAD_FILE", "JOURNAL_STREAM", "LC_CTYPE");
+        }
+        assertThat(Executable.root().resolve("build/packages/src/main/debian/praetor.service"))
+                .content()
+                .contains("Type=notify")
+                .doesNotContain("NotifyAccess");
+    }
+
+    @Test
     void failedStartReportsItsCause() throws IOException, InterruptedException {
         Path file = Files.writeString(directory.resolve("own.hcl"), "broken {");
         try (TestAgent agent = TestAgent.launch(wrapper(), directory, List.of("-dev", "-config-file=" + file))) {
@@ -155,7 +178,7 @@ final class SystemdTest {
     }
 
     @Test
-    void serverIsNotReadyUntilItJoins() throws IOException {
+    void serverIsNotReadyUntilItJoins() throws IOException, InterruptedException {
         List<String> flags = List.of(
                 "-server",
                 "-bootstrap",
@@ -170,6 +193,9 @@ final class SystemdTest {
             Awaitility.await()
                     .atMost(Duration.ofSeconds(60))
                     .until(() -> agent.log().contains("Join cluster failed, will retry"));
+            assertThat(agent.put("/v1/agent/reload", "").statusCode()).isEqualTo(200);
+            agent.terminate();
+            assertThat(next()).isEqualTo("STOPPING=1");
             assertThat(notifications).isEmpty();
         }
     }
@@ -194,6 +220,8 @@ final class SystemdTest {
         Files.writeString(script, """
             #!/bin/sh
             export NOTIFY_SOCKET='%1$s/notify' PRAETOR_RELOAD_FILE='%1$s/reload' JOURNAL_STREAM="$(stat -Lc %%d:%%i /proc/$$/fd/1)"
+            export CREDENTIALS_DIRECTORY=/credentials LC_ALL=C
+            unset LC_CTYPE
             exec '%2$s' "$@"
             """.formatted(directory.toAbsolutePath(), Executable.path()));
         Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
