@@ -21,6 +21,7 @@ import dev.praetor.bench.scenario.Load;
 import dev.praetor.bench.scenario.MigrationPause;
 import dev.praetor.bench.scenario.MirrorDelay;
 import dev.praetor.bench.scenario.Production;
+import dev.praetor.bench.scenario.Propagation;
 import dev.praetor.bench.scenario.Scenario;
 import dev.praetor.bench.scenario.Scenarios;
 import dev.praetor.bench.scenario.Start;
@@ -102,6 +103,9 @@ public final class Main {
                 executable -> Churn.measure(executable, options.production().endurance()));
         for (Availability each : Availability.values()) {
             scenarios.put(each.label(), executable -> each.measure(executable, options.multiplier()));
+        }
+        for (Propagation each : Propagation.values()) {
+            scenarios.put(each.label(), executable -> each.measure(executable, options.production()));
         }
         scenarios.put(HeartbeatFleet.NAME, executable -> HeartbeatFleet.measure(executable, options.fleet()));
         LargeService.ALL.forEach(each -> scenarios.put(each.name(), each::measure));

@@ -59,6 +59,9 @@ record Options(
                            clients/warm, clients-peak, clients-endurance
                          leaks, only if named, and only for Praetor: churn (a verdict needs -endurance=4200 or more)
                          server failures, only if named: availability/plain, availability/init (only for Praetor)
+                         the delay of a change, only if named: propagation/changes, propagation/instances,
+                           propagation-cpu/watchers, propagation-cpu/idle, propagation-more/datacenters,
+                           propagation-more/clients (it needs bench/target/lib/* on the class path)
                          watchers of a large service, only if named: large-service/local-1000,
                          large-service/local-10000, large-service/remote-1000, large-service/remote-10000
                          takeover, only if named, with Praetor and then Consul as the subjects: migration for all of
@@ -87,11 +90,12 @@ record Options(
           -warmup=N      warm-up time of each loop for both subjects, in seconds (default 3 times -seconds;
                          production: 60); a JIT-compiled subject reaches full speed after 10 to 20 seconds of load
           -endurance=N   duration of the endurance scenarios and churn, in seconds (default 600)
-          -scale=F       factor for the amount of data in the agentless, clients and production scenarios (default 1)
+          -scale=F       factor for the amount of data in the agentless, clients and production scenarios,
+                         and for the number of samples in propagation (default 1)
           -rate=N        requests per second in the production scenarios (default 600; production-clients: 200),
                          and for each agent in clients and clients-endurance (default 50)
-          -runs=N        run the production, clients, availability and fleet scenarios N times on each subject, and
-                         report medians (default 1)
+          -runs=N        run the production, propagation, clients, availability and fleet scenarios N times on each
+                         subject, and report medians (default 1)
           -multiplier=N  raft_multiplier in the availability scenarios (default: the subject's own)
           -agents=N      number of simulated agents without gossip in fleet (default 15000)
           -limit=N       seconds after which fleet gives up and prints the results so far (default 1200)
@@ -147,6 +151,7 @@ record Options(
         return (scenarios.isEmpty()
                         && !ONLY_BY_NAME.contains(scenario)
                         && !scenario.startsWith("production")
+                        && !scenario.startsWith("propagation")
                         && !scenario.startsWith("clients")
                         && !scenario.startsWith("availability")
                         && !scenario.startsWith("large-service")

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.praetor.bench.scenario.HeartbeatFleet;
 import dev.praetor.bench.scenario.Load;
 import dev.praetor.bench.scenario.Production;
+import dev.praetor.bench.scenario.Propagation;
 import dev.praetor.bench.scenario.Scenario;
 import dev.praetor.bench.scenario.Scenarios;
 import java.time.Duration;
@@ -103,5 +104,16 @@ class OptionsTest {
         assertThat(Scenarios.all(load, false))
                 .extracting(Scenario::name)
                 .allSatisfy(name -> assertThat(Options.USAGE).containsPattern("(?<![-\\w])" + name + "(?![-\\w])"));
+    }
+
+    @Test
+    void selectsPropagationOnlyByNameOrGroup() {
+        Options all = Options.parse(List.of("./praetor"));
+        assertThat(Propagation.values()).noneMatch(each -> all.isSelected(each.label()));
+
+        Options group = Options.parse(List.of("-scenarios=propagation", "./praetor"));
+        assertThat(Propagation.values())
+                .filteredOn(each -> group.isSelected(each.label()))
+                .containsExactly(Propagation.CHANGES, Propagation.INSTANCES);
     }
 }

@@ -4,10 +4,13 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Encodes and sends DNS queries (RFC 1035). */
 public final class DnsQueries {
@@ -15,6 +18,7 @@ public final class DnsQueries {
     private static final int A = 1;
     private static final int SRV = 33;
     private static final int NXDOMAIN = 3;
+    private static final int HEADER_BYTES = 12;
 
     /** The UDP payload size that current resolvers advertise. */
     private static final int EDNS_BYTES = 1232;
@@ -49,6 +53,39 @@ public final class DnsQueries {
         int code = exchange(server, query, timeout).get(3) & 0xF;
         if (code != NXDOMAIN) {
             throw new IOException("expected NXDOMAIN, got DNS response code " + code);
+        }
+    }
+
+    /** Returns the IPv4 addresses of a name, which are none if it does not exist. */
+    public static List<InetAddress> lookUp(InetSocketAddress server, String name, Duration timeout) throws IOException {
+        ByteBuffer response = exchange(server, addresses(name), timeout);
+        int code = response.get(3) & 0xF;
+        if (code != 0 && code != NXDOMAIN) {
+            throw new IOException("the lookup of " + name + " failed with DNS response code " + code);
+        }
+        skipName(response.position(HEADER_BYTES));
+        response.getInt(); // the type and class
+        List<InetAddress> found = new ArrayList<>();
+        for (int left = response.getShort(6); left > 0; left--) {
+            skipName(response);
+            int type = response.getShort();
+            response.position(response.position() + Short.BYTES + Integer.BYTES); // the class and TTL
+            byte[] data = new byte[response.getShort()];
+            response.get(data);
+            if (type == A) {
+                found.add(InetAddress.getByAddress(data));
+            }
+        }
+        return found;
+    }
+
+    private static void skipName(ByteBuffer message) {
+        int length = message.get();
+        for (; length > 0; length = message.get()) {
+            message.position(message.position() + length);
+        }
+        if (length < 0) {
+            message.get(); // the rest of a pointer
         }
     }
 

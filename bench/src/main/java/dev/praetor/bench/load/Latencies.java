@@ -8,7 +8,7 @@ public final class Latencies {
     private long[] nanos = new long[1 << 12];
     private int count;
 
-    void add(long value) {
+    public void add(long value) {
         if (count == nanos.length) {
             nanos = Arrays.copyOf(nanos, 2 * count);
         }

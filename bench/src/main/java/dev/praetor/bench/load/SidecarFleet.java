@@ -14,7 +14,9 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Simulated sidecars, each with its own connection and delta ADS stream. They subscribe and acknowledge as Envoy does.
@@ -42,6 +44,7 @@ public final class SidecarFleet implements Closeable {
     private static final int PER_SOURCE_ADDRESS = 300;
 
     private final InetSocketAddress server;
+    private final @Nullable Consumer<String> observer;
     private final List<GrpcStream> streams = new ArrayList<>();
     private final List<Thread> threads = new ArrayList<>();
     private final AtomicLong responses = new AtomicLong();
@@ -51,7 +54,13 @@ public final class SidecarFleet implements Closeable {
     private volatile byte[] routes = new byte[0];
 
     public SidecarFleet(InetSocketAddress server) {
+        this(server, null);
+    }
+
+    /** @param observer receives each response on its sidecar's thread, one character per byte */
+    public SidecarFleet(InetSocketAddress server, @Nullable Consumer<String> observer) {
         this.server = server;
+        this.observer = observer;
     }
 
     /** Starts a sidecar for a proxy in the catalog. */
@@ -84,6 +93,9 @@ public final class SidecarFleet implements Closeable {
         stream.send(concat(node, field(2, CLUSTER)));
         while (true) {
             byte[] response = stream.receive();
+            if (observer != null) {
+                observer.accept(new String(response, StandardCharsets.ISO_8859_1));
+            }
             String type = Protobuf.text(response, 4);
             if (type.equals(CLUSTER)) {
                 byte[][] added = Protobuf.values(response, 2).stream()

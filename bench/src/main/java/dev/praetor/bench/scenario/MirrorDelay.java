@@ -94,7 +94,7 @@ public final class MirrorDelay {
         return results;
     }
 
-    private static boolean hasValue(Path file, String value) throws IOException {
+    static boolean hasValue(Path file, String value) throws IOException {
         try {
             return Files.readString(file).equals(value);
         } catch (NoSuchFileException switchedMeanwhile) {

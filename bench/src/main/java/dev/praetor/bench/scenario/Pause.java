@@ -8,6 +8,11 @@ final class Pause {
 
     private Pause() {}
 
+    /** Sleeps until a reading of {@link System#nanoTime}, to the millisecond. */
+    static void until(long nanos) throws IOException {
+        ofMillis(TimeUnit.NANOSECONDS.toMillis(nanos - System.nanoTime()));
+    }
+
     static void ofMillis(long millis) throws IOException {
         try {
             TimeUnit.MILLISECONDS.sleep(millis);

@@ -58,19 +58,27 @@ record Peering(String name, int services, Load load) implements Scenario {
     }
 
     /** Both requests fail until the mesh CA has issued the server's certificate. */
+    static boolean tryEstablish(SimpleClient exporter, SimpleClient importer) throws IOException {
+        Matcher token = TOKEN.matcher(exporter.call(Requests.post("/v1/peering/token", "{\"PeerName\": \"importer\"}"))
+                .body());
+        return token.find()
+                && importer.call(Requests.post("/v1/peering/establish", """
+                    {"PeerName": "exporter", "PeeringToken": "%s"}\
+                    """.formatted(token.group(1))))
+                                .status()
+                        == 200;
+    }
+
+    static void exportAll(SimpleClient exporter) throws IOException {
+        exporter.mustCall(Requests.put("/v1/config", """
+            {"Kind": "exported-services", "Name": "default",
+             "Services": [{"Name": "*", "Consumers": [{"Peer": "importer"}]}]}\
+            """));
+    }
+
     private static void establish(BoundedRun run, SimpleClient exporter, SimpleClient importer) throws IOException {
         run.phase("establishing the peering");
-        run.await(POLL_MILLIS, () -> {
-            Matcher token =
-                    TOKEN.matcher(exporter.call(Requests.post("/v1/peering/token", "{\"PeerName\": \"importer\"}"))
-                            .body());
-            return token.find()
-                    && importer.call(Requests.post("/v1/peering/establish", """
-                        {"PeerName": "exporter", "PeeringToken": "%s"}\
-                        """.formatted(token.group(1))))
-                                    .status()
-                            == 200;
-        });
+        run.await(POLL_MILLIS, () -> tryEstablish(exporter, importer));
         run.await(
                 POLL_MILLIS,
                 () -> importer.mustCall(Requests.get("/v1/peering/exporter"))
@@ -83,10 +91,7 @@ record Peering(String name, int services, Load load) implements Scenario {
             throws IOException {
         run.phase("replicating");
         ResourceUsage usage = ResourceUsage.of(target);
-        exporter.mustCall(Requests.put("/v1/config", """
-            {"Kind": "exported-services", "Name": "default",
-             "Services": [{"Name": "*", "Consumers": [{"Peer": "importer"}]}]}\
-            """));
+        exportAll(exporter);
         double micros = Double.NaN;
         for (int service = 0; service < services; service++) {
             byte[] read = Requests.get(path(service(service)));

@@ -1,0 +1,34 @@
+package dev.praetor.bench.scenario;
+
+import java.io.IOException;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** The messages that another thread has received for a watcher. Thread-safe. */
+final class Inbox implements Consumer<String> {
+
+    private final BlockingQueue<String> messages = new LinkedBlockingQueue<>();
+
+    @Override
+    public void accept(String message) {
+        messages.add(message);
+    }
+
+    /** Discards messages up to the first that contains a text. */
+    void await(String text) throws IOException {
+        try {
+            String message;
+            do {
+                message = messages.poll(PropagationRun.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+                if (message == null) {
+                    throw new IOException("timed out waiting for a message with " + text);
+                }
+            } while (!message.contains(text));
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted", interrupted);
+        }
+    }
+}
