@@ -67,11 +67,12 @@ final class DemoTest {
                 assertThat(demo.awaitExit()).as(demo.output()).isZero();
 
                 assertThat(demo.output())
+                        .containsPattern("PASS  It left DNS after [\\d.]+ m?s")
                         .containsPattern("PASS  0 of [1-9]\\d+ requests failed")
                         .contains(
                                 "PASS  The typo broke 1 of 3 instances, and was never stored.",
                                 "PASS  History names alice, and 3 of 3 instances charge $25.00 again.",
-                                "3 of 3 claims held.")
+                                "4 of 4 claims held.")
                         .doesNotContain("Press Enter", "Warning", "\u001b");
                 assertThat(shapes(demo.output())).containsSubsequence(shapes(outputInReadme()));
                 assertThat(real.accept()).isNull();
@@ -119,7 +120,7 @@ final class DemoTest {
                     .contains(
                             "FAIL  The typo broke 3 of 3 instances, and the key was overwritten.",
                             "FAIL  History names alice, and 0 of 3 instances",
-                            "1 of 3 claims held.");
+                            "2 of 4 claims held.");
         }
     }
 

@@ -30,7 +30,7 @@ final class DemoCluster {
         history { exclude_prefixes = ["orders/"] }
         """;
 
-    /** Lets the web UI open without a login. */
+    /** Lets the web UI open without a login, and DNS find services. */
     private static final String VISITOR_RULES = """
         key_prefix "" { policy = "read" }
         node_prefix "" { policy = "read" }
@@ -69,7 +69,11 @@ final class DemoCluster {
             throws IOException, ClientException, InterruptedException {
         for (String node : NODES) {
             int port = ports.firstOf(NODES.indexOf(node));
-            workspace.write(node + "/demo.hcl", settings(node, port) + (node.equals(CLIENT) ? "" : SERVER_SETTINGS));
+            workspace.write(
+                    node + "/demo.hcl",
+                    node.equals(CLIENT)
+                            ? settings(node, port, ports.dns())
+                            : settings(node, port, -1) + SERVER_SETTINGS);
         }
         String init = "init -run -config-dir=" + FIRST_SERVER;
         narrator.command(init + " &");
@@ -83,7 +87,7 @@ final class DemoCluster {
     }
 
     /** Elections, timeouts and retries keep their defaults, so that the demo measures what users get. */
-    private static String settings(String node, int port) {
+    private static String settings(String node, int port, int dnsPort) {
         return """
             node_name = "%s"
             bind_addr = "127.0.0.1"
@@ -93,13 +97,13 @@ final class DemoCluster {
               serf_lan = %s
               server   = %s
               serf_wan = -1
-              dns      = -1
+              dns      = %s
               grpc     = -1
               grpc_tls = -1
             }
             # All customers have the same address.
             limits { http_max_conns_per_client = 1000 }
-            """.formatted(node, port, port + 1, port + 2, port + 3);
+            """.formatted(node, port, port + 1, port + 2, port + 3, dnsPort);
     }
 
     private void joinOthers() throws IOException, ClientException, InterruptedException {

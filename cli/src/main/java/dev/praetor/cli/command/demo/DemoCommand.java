@@ -80,8 +80,9 @@ public final class DemoCommand implements Command {
             Usage: praetor demo [options]
 
               Starts three servers, a client agent and a sample application on 127.0.0.1.
-              Each press of Enter takes one step: kill the leader, stop a bad change at a
-              canary, and roll back a manual edit. Exits with 0 only if every claim held.
+              Each press of Enter takes one step: kill an instance, kill the leader, stop a
+              bad change at a canary, and roll back a manual edit. Exits with 0 only if
+              every claim held.
 
               The demo ignores CONSUL_* variables and any other agent on this machine.
               Ctrl-C stops it and deletes its files. It needs Linux.\

@@ -9,7 +9,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 
 /**
- * A block of free ports on 127.0.0.1, with four for each agent.
+ * A block of free ports on 127.0.0.1, with four for each agent and one for DNS.
  *
  * <p>Ports that the kernel assigns would not do: any outgoing connection could take one before its agent starts, or
  * while the leader is down. The blocks are below that range. A demo holds its block's last port, so that other demos
@@ -54,6 +54,10 @@ record DemoPorts(int first, ServerSocket lock) implements Closeable {
 
     int firstOf(int agent) {
         return first + agent * PER_AGENT;
+    }
+
+    int dns() {
+        return first + BLOCK - 2;
     }
 
     @Override

@@ -19,12 +19,16 @@ final class Polling {
     private Polling() {}
 
     static boolean becomesTrue(Condition condition) throws IOException, InterruptedException {
+        return becomesTrue(INTERVAL, condition);
+    }
+
+    static boolean becomesTrue(Duration interval, Condition condition) throws IOException, InterruptedException {
         long start = System.nanoTime();
         while (!holds(condition)) {
             if (System.nanoTime() - start > TIMEOUT.toNanos()) {
                 return false;
             }
-            Thread.sleep(INTERVAL);
+            Thread.sleep(interval);
         }
         return true;
     }

@@ -20,6 +20,7 @@ record Tour(Workspace workspace, DemoPorts ports, Timers timers, Narrator narrat
             try (Traffic traffic = Traffic.start(shop::order)) {
                 welcome(cluster, Duration.ofNanos(System.nanoTime() - start));
                 return take(List.of(
+                        new InstanceCrash(workspace, ports, cluster.api(), narrator),
                         new LeaderCrash(cluster, traffic, narrator),
                         new BadChange(workspace, cluster, shop, traffic, narrator),
                         new ManualEdit(cluster, shop, narrator)));
