@@ -33,8 +33,22 @@ record InstanceChanges(PropagationRun run, DefaultCluster cluster) {
 
     static void measure(PropagationRun run) throws IOException, InterruptedException {
         InstanceChanges changes = new InstanceChanges(run, run.startCluster());
+        PropagationRun.inParallel(run.scaled(SERVICES), changes::warmUp);
         changes.measureDns();
         changes.measureCalls();
+    }
+
+    /** Takes an unmeasured instance through the same code, with a short interval. */
+    private void warmUp(int number) throws IOException {
+        String service = "warm-up-" + number;
+        int agent = cluster.clients().getFirst();
+        Pause.ofMillis((long) number * STAGGER_MILLIS);
+        try (WebInstance instance = new WebInstance(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))) {
+            cluster.call(agent, instance.registration(service, service, Duration.ofSeconds(1)));
+            awaitInDns(resolver(), service, 1);
+        }
+        awaitInDns(resolver(), service, 0);
+        cluster.call(agent, Requests.put("/v1/agent/service/deregister/" + service, ""));
     }
 
     private void measureDns() throws IOException, InterruptedException {
