@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.praetor.base.Bytes;
 import dev.praetor.base.Lists;
 import dev.praetor.consensus.Consensus;
+import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.intention.Intention;
 import dev.praetor.model.intention.IntentionBuilder;
 import dev.praetor.model.intention.IntentionCodec;
@@ -14,6 +15,8 @@ import dev.praetor.model.request.RaftIndex;
 import dev.praetor.model.request.RestoreRequest;
 import dev.praetor.model.wire.MsgpackWriter;
 import dev.praetor.protocol.IntentionMethods;
+import dev.praetor.server.TestCluster;
+import dev.praetor.server.TestFailures;
 import dev.praetor.server.TestRestores;
 import dev.praetor.server.TestServer;
 import dev.praetor.state.command.Command;
@@ -32,6 +35,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -66,11 +70,23 @@ class LegacyIntentionsTest {
 
     /** Restores the current state with further legacy intentions. */
     private void restore(boolean byEarlierRelease, String... intentions) throws IOException {
+        restore(
+                consensus,
+                byEarlierRelease,
+                Stream.of(intentions).map(LegacyIntentionsTest::legacy).toList());
+        if (byEarlierRelease) {
+            server.timers.advance(Duration.ofSeconds(1));
+        }
+        assertThat(KeptIntentions.arePending(consensus.snapshot())).isFalse();
+    }
+
+    private static void restore(Consensus consensus, boolean byEarlierRelease, List<Intention> intentions)
+            throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         StateStreamWriter.write(consensus.snapshot(), out);
-        for (String intention : intentions) {
+        for (Intention intention : intentions) {
             out.write(RecordType.INTENTION.number());
-            out.write(MsgpackWriter.encode(legacy(intention), IntentionCodec.INSTANCE));
+            out.write(MsgpackWriter.encode(intention, IntentionCodec.INSTANCE));
         }
         byte[] state = out.toByteArray();
         List<RestoreRequest> steps = new ArrayList<>();
@@ -90,10 +106,6 @@ class LegacyIntentionsTest {
                     new Command(MessageType.RESTORE, step),
                     consensus.leadership().term());
         }
-        if (byEarlierRelease) {
-            server.timers.advance(Duration.ofSeconds(1));
-        }
-        assertThat(KeptIntentions.arePending(consensus.snapshot())).isFalse();
     }
 
     private void apply(String operation, Intention intention) {
@@ -158,6 +170,44 @@ class LegacyIntentionsTest {
         restore(true, "/* allow /*", "/web deny /db");
 
         assertThat(createIndex("*")).isGreaterThan(createIndex("db"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"allow", "deny"})
+    void aDestinationThatDoesNotFitIsNamedAndHoldsUpOnlyAnAllowForAll(String forAll) throws IOException {
+        try (TestCluster cluster = new TestCluster(3)) {
+            TestServer leader = cluster.start(0);
+            cluster.start(1);
+            cluster.start(2);
+            leader.advance(TestCluster.ELECTION.multipliedBy(2));
+            TestFailures.limitStore(cluster, 1);
+            List<Intention> intentions =
+                    new ArrayList<>(List.of(legacy("/web deny /db"), legacy("/* " + forAll + " /*")));
+            for (int number = 0; number < 800; number++) {
+                intentions.add(IntentionBuilder.from(legacy("/web" + number + " allow /big"))
+                        .description("x".repeat(500))
+                        .build());
+            }
+
+            restore(leader.node.consensus(), true, intentions);
+            leader.advance(Duration.ofSeconds(20));
+            assertThat(TestFailures.of(leader))
+                    .singleElement()
+                    .asString()
+                    .contains("service-intentions \"big\"", "quota exceeded");
+            assertThat(destinations(leader)).isEqualTo(forAll.equals("deny") ? List.of("*", "db") : List.of("db"));
+
+            TestFailures.limitStore(cluster, 4);
+            leader.advance(Duration.ofSeconds(10));
+            assertThat(destinations(leader)).containsExactly("*", "big", "db");
+            assertThat(TestFailures.of(leader)).isEmpty();
+        }
+    }
+
+    private static List<String> destinations(TestServer leader) {
+        return FindEntries.ofKind(leader.node.consensus().snapshot(), "service-intentions").stream()
+                .map(ConfigEntry::name)
+                .toList();
     }
 
     private long createIndex(String destination) {
