@@ -40,8 +40,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The checks whose state must be written, with at most one write in flight for each. Writes are check-and-set
- * transactions, so they never bring back a removed check or undo a registration. A transaction fails as a whole, so each of its checks then
- * gets its own, until it succeeds. Guarded by the {@link CheckTracker}'s lock.
+ * transactions, so they never bring back a removed check or undo a registration. A transaction fails as a whole, so
+ * each check of a failed one gets its own until it succeeds. Guarded by the {@link CheckTracker}'s lock.
  */
 final class WriteQueue {
 

@@ -7,7 +7,6 @@ import dev.praetor.server.failing.Subject;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.Command;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,12 +60,8 @@ public interface ReplicatedKind<S, R> {
         return Subject.of(Resource.ACL, name(), key);
     }
 
-    /**
-     * Returns why an object must not be stored yet, or an empty string.
-     *
-     * @param failingKinds the {@linkplain #metric kinds} with objects that cannot be stored
-     */
-    default String obstacle(StateSnapshot state, R written, Set<String> failingKinds) {
+    /** Returns why an object must wait for one of another kind, or an empty string. */
+    default String obstacle(StateSnapshot state, R written) {
         return "";
     }
 

@@ -25,7 +25,6 @@ import java.util.stream.Stream;
  * @param datacenter the primary datacenter
  */
 record ReplicatedPolicies(String datacenter) implements ReplicatedKind<ACLPolicyListStub, ACLPolicy> {
-    static final String METRIC = "acl-policies";
 
     @Override
     public String name() {
@@ -34,7 +33,7 @@ record ReplicatedPolicies(String datacenter) implements ReplicatedKind<ACLPolicy
 
     @Override
     public String metric() {
-        return METRIC;
+        return "acl-policies";
     }
 
     @Override

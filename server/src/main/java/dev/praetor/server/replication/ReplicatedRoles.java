@@ -16,16 +16,14 @@ import dev.praetor.state.acl.AclTables;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.modules.MessageType;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Replicates roles. A role may arrive before the policies it references, unless those are failing.
+ * Replicates roles.
  *
  * @param datacenter the primary datacenter
  */
 record ReplicatedRoles(String datacenter) implements ReplicatedKind<ACLRole, ACLRole> {
-    static final String METRIC = "acl-roles";
 
     @Override
     public String name() {
@@ -34,7 +32,7 @@ record ReplicatedRoles(String datacenter) implements ReplicatedKind<ACLRole, ACL
 
     @Override
     public String metric() {
-        return METRIC;
+        return "acl-roles";
     }
 
     @Override
@@ -78,12 +76,8 @@ record ReplicatedRoles(String datacenter) implements ReplicatedKind<ACLRole, ACL
     }
 
     @Override
-    public String obstacle(StateSnapshot state, ACLRole written, Set<String> failingKinds) {
-        ACLRole stored = state.table(AclTables.ROLES).rows().get(AclTables.key(written.id()));
-        return failingKinds.contains(ReplicatedPolicies.METRIC)
-                ? AclRows.missingLink(
-                        state, AclTables.POLICIES, stored == null ? null : stored.policies(), written.policies())
-                : "";
+    public String obstacle(StateSnapshot state, ACLRole written) {
+        return MissingLinks.of(state, written);
     }
 
     private static Stream<Command> removals(List<String> keys) {

@@ -23,7 +23,6 @@ import dev.praetor.state.modules.MessageType;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -163,15 +162,8 @@ record ReplicatedTokens(String datacenter, BooleanSupplier linksReplicated)
     }
 
     @Override
-    public String obstacle(StateSnapshot state, ACLToken written, Set<String> failingKinds) {
-        ACLToken stored = state.table(AclTables.TOKENS).rows().get(AclTables.key(written.accessorId()));
-        String policy = failingKinds.contains(ReplicatedPolicies.METRIC)
-                ? AclRows.missingLink(
-                        state, AclTables.POLICIES, stored == null ? null : stored.policies(), written.policies())
-                : "";
-        return policy.isEmpty() && failingKinds.contains(ReplicatedRoles.METRIC)
-                ? AclRows.missingLink(state, AclTables.ROLES, stored == null ? null : stored.roles(), written.roles())
-                : policy;
+    public String obstacle(StateSnapshot state, ACLToken written) {
+        return MissingLinks.of(state, written);
     }
 
     private static Stream<Command> removals(List<String> keys) {

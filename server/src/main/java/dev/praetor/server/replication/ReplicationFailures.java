@@ -2,7 +2,6 @@ package dev.praetor.server.replication;
 
 import dev.praetor.base.text.Excerpt;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -12,16 +11,6 @@ public final class ReplicationFailures {
     private static final int MAX_ERROR = 300;
 
     private final Map<String, String> errors = new ConcurrentHashMap<>();
-    private final Set<String> incomplete = ConcurrentHashMap.newKeySet();
-
-    /** Records that a kind's last complete round left objects behind. */
-    void markIncomplete(String kind) {
-        incomplete.add(kind);
-    }
-
-    Set<String> incomplete() {
-        return Set.copyOf(incomplete);
-    }
 
     void record(String kind, String error) {
         errors.put(kind, Excerpt.of(error, MAX_ERROR));
@@ -29,7 +18,6 @@ public final class ReplicationFailures {
 
     void clear(String kind) {
         errors.remove(kind);
-        incomplete.remove(kind);
     }
 
     /** Returns the errors by kind, such as {@code acl-tokens}. */

@@ -136,7 +136,6 @@ public final class Replicator<S, R> implements LeaderTask {
             observer.succeeded(progress.listed());
             tools.observer().replicated(kind.metric(), progress.listed());
         } else {
-            tools.failures().markIncomplete(kind.metric());
             // Reading the status needs no token, so it names no object.
             reportFailure("only " + failing.size() + (failing.size() == 1 ? " entry" : " entries")
                     + " cannot be stored; see the \"entries\" check of praetor doctor");

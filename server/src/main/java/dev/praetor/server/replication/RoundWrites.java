@@ -1,9 +1,11 @@
 package dev.praetor.server.replication;
 
 import dev.praetor.base.Lists;
+import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.Command;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -14,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * Stores the changes of one round, so that a change that is rejected holds up no other. Runs on the leader's executor.
@@ -25,6 +28,11 @@ record RoundWrites<S, R>(ReplicatedKind<S, R> kind, ReplicationTools tools, long
     /** Single changes share the wait for a server that does not respond to the feature gate. */
     private static final int SINGLES_IN_FLIGHT = 64;
 
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+
+    /** Three seconds, because the rate limit can delay a policy's round by one, and a role's by another. */
+    private static final int POLLS = 60;
+
     record Rejection<R>(Change<R> change, String error) {}
 
     /**
@@ -34,20 +42,10 @@ record RoundWrites<S, R>(ReplicatedKind<S, R> kind, ReplicationTools tools, long
      */
     Reply<List<Rejection<R>>> store(List<Change<R>> changes, List<String> postponed) {
         StateSnapshot state = tools.consensus().snapshot();
-        Set<String> failingKinds = tools.failures().incomplete();
-        List<Rejection<R>> blocked = new ArrayList<>();
-        List<Change<R>> waiting = new ArrayList<>();
-        List<Change<R>> ready = new ArrayList<>();
-        for (Change<R> change : changes) {
-            R object = change.object();
-            String obstacle = object == null ? "" : kind.obstacle(state, object, failingKinds);
-            if (obstacle.isEmpty()) {
-                (kind.needsGuards(state, change.key(), object) ? waiting : ready).add(change);
-            } else {
-                blocked.add(new Rejection<>(change, obstacle));
-            }
-        }
-        return storeAll(ready).map(more -> Lists.concat(blocked, more)).then(rejected -> {
+        Map<Boolean, List<Change<R>>> byWaiting = changes.stream()
+                .collect(Collectors.partitioningBy(change -> kind.needsGuards(state, change.key(), change.object())));
+        List<Change<R>> waiting = byWaiting.getOrDefault(true, List.of());
+        return storeWhenReady(byWaiting.getOrDefault(false, List.of()), POLLS).then(rejected -> {
             boolean unguarded = postponed.stream().anyMatch(kind::isGuard)
                     || rejected.stream()
                             .anyMatch(each -> kind.isGuard(each.change().key()));
@@ -58,6 +56,39 @@ record RoundWrites<S, R>(ReplicatedKind<S, R> kind, ReplicationTools tools, long
                     : storeAll(waiting);
             return last.map(more -> Lists.concat(rejected, more));
         });
+    }
+
+    /**
+     * An obstacle normally disappears within moments, and reporting it would be a false alarm. So the round waits briefly,
+     * unless replication is failing already: the wait delays the next round.
+     */
+    private Reply<List<Rejection<R>>> storeWhenReady(List<Change<R>> changes, int polls) {
+        StateSnapshot state = tools.consensus().snapshot();
+        List<Change<R>> ready = new ArrayList<>();
+        List<Rejection<R>> blocked = new ArrayList<>();
+        for (Change<R> change : changes) {
+            R object = change.object();
+            String obstacle = object == null ? "" : kind.obstacle(state, object);
+            if (obstacle.isEmpty()) {
+                ready.add(change);
+            } else {
+                blocked.add(new Rejection<>(change, obstacle));
+            }
+        }
+        List<Change<R>> remaining = blocked.stream().map(Rejection::change).toList();
+        boolean waits =
+                polls > 0 && !blocked.isEmpty() && tools.failures().current().isEmpty();
+        return storeAll(ready).then(rejected -> {
+            Reply<List<Rejection<R>>> rest =
+                    waits ? pause().then(_ -> storeWhenReady(remaining, polls - 1)) : Reply.of(blocked);
+            return rest.map(more -> Lists.concat(rejected, more));
+        });
+    }
+
+    private Reply<Boolean> pause() {
+        PendingReply<Boolean> elapsed = new PendingReply<>();
+        tools.timers().schedule(POLL_INTERVAL, () -> elapsed.succeed(true));
+        return tools.onExecutor(elapsed);
     }
 
     private Reply<List<Rejection<R>>> storeAll(List<Change<R>> changes) {

@@ -97,8 +97,12 @@ class FailingReplicationTest {
                 new ReplicatedFederationStates(TestServer.DATACENTER))) {
             tasks.add(new Replicator<>(kind, tools, true, Pacing::standard, RoundObserver.NONE));
         }
-        tasks.forEach(task -> task.start(secondary.node.consensus().leadership().term()));
+        tasks.forEach(this::start);
         advance(3);
+    }
+
+    private void start(LeaderTask task) {
+        task.start(secondary.node.consensus().leadership().term());
     }
 
     @AfterEach
@@ -263,6 +267,63 @@ class FailingReplicationTest {
         assertThat(replica(AclTables.TOKENS, existing.accessorId()))
                 .extracting(ACLToken::roles)
                 .isNotNull();
+    }
+
+    @Test
+    void aTokenWaitsForItsPolicyAlsoBeforeThatHasFailedInThisTerm() {
+        ACLToken existing = set(new ACLTokenBuilder());
+        advance(3);
+        TestFailures.fillStore(cluster, secondary);
+        ACLPolicy deny = set(new ACLPolicyBuilder().name("deny").description(LARGE));
+        advance(5);
+        tasks.forEach(LeaderTask::stop);
+        set(ACLTokenBuilder.from(existing).policies(links(deny)));
+
+        tasks.reversed().forEach(this::start);
+        advance(10);
+        assertThat(replica(AclTables.TOKENS, existing.accessorId()))
+                .extracting(ACLToken::policies)
+                .isNull();
+        assertThat(TestFailures.of(secondary)).anyMatch(each -> each.contains("links to " + deny.id()));
+    }
+
+    @Test
+    void aTokenThatArrivesJustBeforeItsPolicyIsStoredAfterItWithoutAFailure() {
+        LeaderTask policies = tasks.get(1);
+        policies.stop();
+        ACLToken token = set(new ACLTokenBuilder().policies(links(set(new ACLPolicyBuilder().name("deny")))));
+        advance(1);
+        assertThat(replica(AclTables.TOKENS, token.accessorId())).isNull();
+        assertThat(kinds.current()).isEmpty();
+
+        start(policies);
+        secondary.advance(Duration.ofMillis(100));
+        assertThat(replica(AclTables.TOKENS, token.accessorId())).isNotNull();
+    }
+
+    @Test
+    void aBroadPolicyIsRevokedAlthoughItsReplacementFails() {
+        ACLPolicy broad = set(new ACLPolicyBuilder().name("broad").rules("acl = \"write\""));
+        ACLToken token = set(new ACLTokenBuilder().policies(links(broad)));
+        ACLRole role = set(new ACLRoleBuilder().name("admin").policies(links(broad)));
+        advance(3);
+        TestFailures.fillStore(cluster, secondary);
+        ACLPolicy narrow = set(new ACLPolicyBuilder().name("narrow").description(LARGE));
+        advance(1);
+
+        set(ACLTokenBuilder.from(token).policies(links(narrow)));
+        set(ACLRoleBuilder.from(role).policies(links(narrow)));
+        advance(1);
+        assertThat(replica(AclTables.TOKENS, token.accessorId()))
+                .extracting(ACLToken::policies)
+                .isEqualTo(links(narrow));
+        assertThat(replica(AclTables.ROLES, role.id()))
+                .extracting(ACLRole::policies)
+                .isEqualTo(links(narrow));
+    }
+
+    private static List<ACLLink> links(ACLPolicy policy) {
+        return List.of(new ACLLink(policy.id(), policy.name()));
     }
 
     @Test
