@@ -3,6 +3,7 @@ package dev.praetor.interop.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.praetor.base.json.JsonNumber;
 import dev.praetor.build.Ports;
 import dev.praetor.interop.agent.Executable;
 import dev.praetor.interop.agent.ExternalProgram;
@@ -17,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -35,8 +37,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * snapshot. Each fixture also holds the last responses of that release. {@code first} is commit 8fc7e26; {@code second}
  * is commit 68434f4, with ACLs enabled; {@code third} is commit 30ddcf6, with history, key TTLs, a CA and peerings;
  * {@code fourth} is commit a75b792, with services without agents; {@code fifth} is commit b0d7d29, {@code sixth} is
- * commit a38d0b2, and {@code seventh} is commit dc5ffad. The {@code -init} fixtures have their files from {@code init}
- * and {@code join}. From the fifth on, their client agent does not gossip.
+ * commit a38d0b2, {@code seventh} is commit dc5ffad, and {@code eighth} is commit 107be3b. The {@code -init} fixtures
+ * have their files from {@code init} and {@code join}. From the fifth on, their client agent does not gossip.
  */
 @Tag("slow")
 final class ReleasedDataTest {
@@ -109,7 +111,7 @@ final class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"first", "second", "third", "fourth", "fifth", "sixth", "seventh"})
+    @ValueSource(strings = {"first", "second", "third", "fourth", "fifth", "sixth", "seventh", "eighth"})
     void serverKeepsItsDataAndRestoresTheSnapshot(String release) throws IOException {
         unpack(release);
         Map<String, @Nullable Object> responses = responses();
@@ -153,8 +155,27 @@ final class ReleasedDataTest {
             assertThat(Snapshots.restore(server.url(), Files.readAllBytes(exported))
                             .status())
                     .isEqualTo(200);
-            assertThat(withoutExpiredKeys(read(server, "/v1/kv/?recurse"))).isEqualTo(keys);
+            Object restored = withoutExpiredKeys(read(server, "/v1/kv/?recurse"));
+            // Only this cluster has used the feature with which a restore gives every key a new index.
+            assertThat(restored).isEqualTo(release.equals("eighth") ? renumbered(keys, server) : keys);
         }
+    }
+
+    /** Returns the keys with the current index of the key/value store, which must be above their own. */
+    private static List<?> renumbered(@Nullable Object keys, TestAgent server) {
+        String index = server.get("/v1/kv/?keys")
+                .headers()
+                .firstValue("X-Consul-Index")
+                .orElseThrow();
+        return ((List<?>) keys)
+                .stream()
+                        .map(key -> {
+                            Map<String, @Nullable Object> row = new LinkedHashMap<>(Snapshots.map(key));
+                            Object before = row.put("ModifyIndex", new JsonNumber(index));
+                            assertThat(Long.parseLong(String.valueOf(before))).isLessThan(Long.parseLong(index));
+                            return row;
+                        })
+                        .toList();
     }
 
     @Test
@@ -237,7 +258,7 @@ final class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"first", "second", "third", "fourth", "fifth", "sixth", "seventh"})
+    @ValueSource(strings = {"first", "second", "third", "fourth", "fifth", "sixth", "seventh", "eighth"})
     void clientAgentKeepsItsServices(String release) throws IOException {
         unpack(release);
         Map<String, @Nullable Object> responses = responses();
@@ -254,7 +275,7 @@ final class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"fourth", "fifth", "sixth", "seventh"})
+    @ValueSource(strings = {"fourth", "fifth", "sixth", "seventh", "eighth"})
     void clusterFromInitKeepsItsIdentityAndMembers(String release) throws IOException {
         unpack(release + "-init");
         String token = "?token="

@@ -16,7 +16,7 @@ import java.util.Map;
 public record Release(String name, String executable) {
 
     /** The latest release. Update it after each release. */
-    private static final String PREVIOUS = "dc5ffad";
+    private static final String PREVIOUS = "107be3b";
 
     private static final String BEFORE_RECOVERY = "68434f4";
     private static final String FIRST = "8fc7e26";

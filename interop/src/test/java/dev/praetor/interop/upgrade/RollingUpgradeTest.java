@@ -28,6 +28,8 @@ import org.junit.jupiter.api.io.TempDir;
  * Upgrades three servers from the previous release one at a time under writes, then downgrades them. Each release
  * reads the other's data directory, log entries and Raft snapshots, as a follower and as a leader. A failed run keeps
  * its logs and data in the temporary directory.
+ *
+ * <p>The feature gate has an effect only if the old release lacks a feature, so the soak script also starts from 0.7.0.
  */
 @Tag("slow")
 final class RollingUpgradeTest {
