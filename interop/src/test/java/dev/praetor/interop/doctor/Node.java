@@ -145,6 +145,17 @@ final class Node implements AutoCloseable {
         return HTTP.sendAsync(request, HttpResponse.BodyHandlers.ofString()).thenApply(HttpResponse::body);
     }
 
+    /** Returns the status of the response. */
+    int put(String path, String body) {
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port("http") + path))
+                .header("X-Consul-Token", token)
+                .PUT(HttpRequest.BodyPublishers.ofString(body))
+                .build();
+        return HTTP.sendAsync(request, HttpResponse.BodyHandlers.discarding())
+                .join()
+                .statusCode();
+    }
+
     String metrics() {
         return get("/v1/agent/metrics?format=prometheus").join();
     }

@@ -95,6 +95,8 @@ final class Generator {
             case REJECTED_CALL ->
                 withIds(step, node.services.keySet()).map(each -> each.with("error", pick(Mistakes.CALLS)));
             case BROKEN_RELOAD -> Stream.of(step.with("error", pick(Mistakes.FILES)));
+            case UNACCEPTABLE_SERVICE ->
+                Stream.of(step.with("error", pick(Mistakes.SERVICES)).with("reload", true));
             case FAILED_DISK_WRITE -> withIds(step, Service.IDS);
             case RESTORE_SNAPSHOT -> model.hasSnapshot() ? Stream.of(step) : Stream.empty();
             case CHANGE_HOST_NAME -> Stream.of(step.with("name", "host-" + steps.size()));

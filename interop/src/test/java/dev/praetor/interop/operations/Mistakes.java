@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,12 @@ record Mistakes(Machines machines, Step step) {
             "unknown-service",
             "invalid-snapshot");
     static final List<String> FILES = List.of("syntax", "unknown-service", "script");
+
+    /** The reasons for which the servers reject a configured service. The last one removes the service. */
+    static final List<String> SERVICES = List.of("address", "token", "address-and-token", "none");
+
+    /** The prefix of those services' IDs. An agent may list them, but the catalog must not. */
+    static final String UNACCEPTABLE = "unacceptable-";
 
     private static final String REGISTER = "agent/service/register?replace-existing-checks";
 
@@ -66,6 +73,19 @@ record Mistakes(Machines machines, Step step) {
         Files.write(file, step.get("error").equals("syntax") ? Arrays.copyOf(content, content.length / 2) : content);
         expect(500, api(), "agent/reload", Map.of());
         Files.delete(file);
+    }
+
+    /** Unlike the other mistakes, this one stays, so that later steps show whether it holds anything back. */
+    void defineUnacceptableService() throws IOException {
+        List<Map<String, ?>> services = new ArrayList<>();
+        if (step.get("error").contains("address")) {
+            services.add(Map.of("id", UNACCEPTABLE + "address", "name", "web", "address", "0.0.0.0"));
+        }
+        if (step.get("error").contains("token")) {
+            services.add(Map.of("id", UNACCEPTABLE + "token", "name", "web", "token", "unknown"));
+        }
+        Files.write(machines.file(step.node(), "unacceptable.json"), Api.encode(Map.of("services", services)));
+        api().put("agent/reload");
     }
 
     /** Replaces the directory of registrations with a file, because permissions do not stop root. */

@@ -119,7 +119,11 @@ final class Observations implements AutoCloseable {
     private void compareAgents() {
         Facts facts = new Facts();
         for (String node : Model.NODES) {
-            machines.api(node).get("agent/services").forEach(service -> facts.addService(node, service));
+            machines.api(node).get("agent/services").forEach(service -> {
+                if (!service.path("ID").asText().startsWith(Mistakes.UNACCEPTABLE)) {
+                    facts.addService(node, service);
+                }
+            });
             machines.api(node).get("agent/checks").forEach(facts::addCheck);
         }
         ports.learn(model, facts);

@@ -74,6 +74,7 @@ final class Operator {
             case ROTATE_OPERATOR_TOKEN -> tokens.replace(node, Tokens.OPERATOR).run();
             case REJECTED_CALL -> new Mistakes(machines, step).call(tokens);
             case BROKEN_RELOAD -> new Mistakes(machines, step).reload();
+            case UNACCEPTABLE_SERVICE -> new Mistakes(machines, step).defineUnacceptableService();
             case FAILED_DISK_WRITE -> new Mistakes(machines, step).registerWithoutDisk();
             case SAVE_SNAPSHOT ->
                 snapshot = api.require("GET", "snapshot", new byte[0]).body();
