@@ -86,7 +86,7 @@ final class DefaultPolicyTest {
                 {"Name": "job", "Port": 9003, "Connect": {"SidecarService": {"Proxy": {"Mode": "transparent"}}}}
                 """);
             int admin = mesh.freePort();
-            mesh.startEnvoy(node, admin, "-sidecar-for=db");
+            mesh.startEnvoy(node, admin, "-proxy-id=db-sidecar-proxy", "-token=root");
 
             TestMesh.eventually(() -> {
                 String listener = body(mesh.get(admin, "/config_dump?resource=dynamic_listeners"), "public_listener");
