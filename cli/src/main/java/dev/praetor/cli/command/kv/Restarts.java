@@ -5,27 +5,34 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BinaryOperator;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Finds the instances whose checks may be failing only because they restart to load a change. Such a failure begins before
- * the instance's report, and must end once the checks have had time to run again. An instance that has been healthy since its
- * report has no such excuse. Pure; not thread-safe.
+ * Finds the instances whose checks may be failing only because they restart to load a change. An agent notices even a quick
+ * restart, because the program's port loses its listener.
+ *
+ * <p>Such a failure begins before the instance's report. It may reach the catalog just after the report, because a command
+ * like {@code systemctl restart} returns before the program listens again. It must end once the checks have had time to run
+ * again. An instance that has recovered and reported has no further excuse, so a crash loop fails at its second crash.
+ *
+ * <p>Pure; not thread-safe.
  */
 final class Restarts {
 
+    /**
+     * The longest restart without canaries. Nothing has tried such a change, so every instance may be down until the rollback.
+     */
+    private static final Duration UNTRIED_RESTART = Duration.ofSeconds(5);
+
     private final RolloutLimits limits;
-
-    /** For each instance that has reported, the time from which its health counts. */
-    private final Map<Follower.Id, Duration> judgedFrom = new HashMap<>();
-
-    /** When a failing instance must have reported, so that a crash does not last for all of {@code -wait}. */
-    private final Map<Follower.Id, Duration> reportDue = new HashMap<>();
-
+    private final Map<Follower.Id, Duration> reportedAt = new HashMap<>();
+    private final Map<Follower.Id, Duration> firstFailedAt = new HashMap<>();
+    private final Set<Follower.Id> restarted = new HashSet<>();
     private final Map<Follower.Id, Duration> deadlines = new HashMap<>();
 
     Restarts(RolloutLimits limits) {
@@ -35,29 +42,41 @@ final class Restarts {
     void update(Collection<Follower> current, Blame blame, Predicate<InstanceReport> hasSeen, Duration now) {
         deadlines.clear();
         for (Follower follower : current) {
-            Follower earlier = blame.earlier(follower);
-            Duration grace = limits.timeForChecks(follower);
-            boolean mayRecover = limits.allowsRestarts()
-                    && grace.isPositive()
-                    && !follower.isStopped()
-                    && !blame.wasDown(follower.id())
-                    && follower.isWorseThan(earlier)
-                    && !follower.worseCheck(earlier).isEmpty();
+            Follower.Id id = follower.id();
             if (follower.reports().stream().allMatch(hasSeen)) {
-                judgedFrom.merge(
-                        follower.id(), mayRecover ? now.plus(grace) : now, BinaryOperator.minBy(Duration::compareTo));
+                reportedAt.putIfAbsent(id, now);
             }
-            if (!mayRecover) {
-                continue;
-            }
-            Duration due = reportDue.computeIfAbsent(
-                    follower.id(),
-                    _ -> Collections.min(List.of(limits.reports(), now.plus(limits.observation(List.of(follower))))));
-            Duration deadline = judgedFrom.getOrDefault(follower.id(), due);
-            if (now.compareTo(deadline) < 0) {
-                deadlines.put(follower.id(), deadline);
+            if (mayRecover(follower, blame)) {
+                Duration deadline = deadline(follower, firstFailedAt.computeIfAbsent(id, _ -> now));
+                if (!restarted.contains(id) && now.compareTo(deadline) < 0) {
+                    deadlines.put(id, deadline);
+                }
+            } else if (reportedAt.containsKey(id) && firstFailedAt.containsKey(id)) {
+                restarted.add(id);
             }
         }
+    }
+
+    private boolean mayRecover(Follower follower, Blame blame) {
+        Follower earlier = blame.earlier(follower);
+        return limits.timeForChecks(follower).isPositive()
+                && !follower.isStopped()
+                && !blame.wasDown(follower.id())
+                && follower.isWorseThan(earlier)
+                && !follower.worseCheck(earlier).isEmpty();
+    }
+
+    /** Returns the time from which a failure counts. */
+    private Duration deadline(Follower follower, Duration failed) {
+        Duration reported = reportedAt.get(follower.id());
+        if (reported != null && failed.compareTo(reported.plus(RolloutLimits.SYNC)) > 0) {
+            return failed;
+        }
+        // The report is due early, so that a crash does not last for all of -wait.
+        Duration end = reported == null
+                ? Collections.min(List.of(limits.reports(), failed.plus(limits.observation(List.of(follower)))))
+                : reported.plus(limits.timeForChecks(follower));
+        return limits.hasCanaries() ? end : Collections.min(List.of(end, failed.plus(UNTRIED_RESTART)));
     }
 
     boolean includes(Follower.Id instance) {

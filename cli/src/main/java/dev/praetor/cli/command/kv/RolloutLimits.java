@@ -16,10 +16,9 @@ import org.jspecify.annotations.Nullable;
  * @param reports the deadline for reports
  * @param observe how long to watch after the last report, or null to derive that from the checks
  * @param minInstances how many healthy instances must report
- * @param allowsRestarts whether a check may fail while its instance loads the change. That delays the detection of a
- *     crash, so only a job with canaries can afford it
+ * @param hasCanaries whether canaries try the change first, so that the job can afford to wait for slow {@link Restarts}
  */
-record RolloutLimits(Duration reports, @Nullable Duration observe, long minInstances, boolean allowsRestarts) {
+record RolloutLimits(Duration reports, @Nullable Duration observe, long minInstances, boolean hasCanaries) {
 
     private static final Duration USUAL_OBSERVATION = Duration.ofSeconds(30);
 
@@ -27,7 +26,7 @@ record RolloutLimits(Duration reports, @Nullable Duration observe, long minInsta
     private static final Duration MAX_DELAY = Duration.ofMinutes(5);
 
     /** The time for a check's result to reach the servers. */
-    private static final Duration SYNC = Duration.ofSeconds(2);
+    static final Duration SYNC = Duration.ofSeconds(2);
 
     /** Returns how long to watch some instances after their last report. */
     Duration observation(Collection<Follower> followers) {
@@ -68,6 +67,6 @@ record RolloutLimits(Duration reports, @Nullable Duration observe, long minInsta
     }
 
     RolloutLimits withMinInstances(long count) {
-        return new RolloutLimits(reports, observe, count, allowsRestarts);
+        return new RolloutLimits(reports, observe, count, hasCanaries);
     }
 }

@@ -16,6 +16,7 @@ import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class RolloutTest {
 
@@ -326,7 +327,7 @@ final class RolloutTest {
     }
 
     @Test
-    void instancesMayRestartTogetherOnlyAfterATrial() {
+    void instancesMayRestartSlowlyAfterATrial() {
         InstanceReport[] before = {applied("a", OLD), applied("b", OLD)};
         InstanceReport[] restarting = {
             TrialTest.checked(critical("a", WRITTEN), 10), TrialTest.checked(critical("b", WRITTEN), 10)
@@ -352,14 +353,45 @@ final class RolloutTest {
         step(late, WAIT - 1, restarting);
         late.unreadable("no leader", Duration.ofSeconds(WAIT + 1));
         assertThat(late.isDecided()).isFalse();
+    }
 
-        Rollout untried = new Rollout(
-                List.of(before),
+    /** Each character is a second, in which both instances are up (+) or down (-). The last one lasts. */
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+        failure before the report, 2, +--+,      false, 33 WORKS
+        failure after the report,  1, +++--+,    false, 35 WORKS
+        failure after the report,  1, +++--+,    true,  35 WORKS
+        slow restart,              1, +-------+, false, 6 UNDONE
+        slow restart,              1, +-------+, true,  38 WORKS
+        stays down,                1, ++-,       false, 7 UNDONE
+        stays down,                1, ++-,       true,  13 UNDONE
+        never reports,            99, +-,        false, 6 UNDONE
+        crash loop,                1, +-+-+,     false, 3 UNDONE
+        crash loop,                1, +-+-+,     true,  3 UNDONE
+        later crash,               1, ++++-+,    false, 4 UNDONE
+        """)
+    void forgivesOneBriefRestart(String story, int reported, String health, boolean hasCanaries, String expected) {
+        Rollout rollout = new Rollout(
+                List.of(applied("a", OLD), applied("b", OLD)),
                 _ -> true,
                 report -> report.covers(WRITTEN),
                 _ -> false,
-                new RolloutLimits(Duration.ofSeconds(WAIT), null, 0, false));
-        assertThat(step(untried, 1, restarting)).isEqualTo(Result.UNDONE);
+                new RolloutLimits(Duration.ofSeconds(WAIT), null, 0, hasCanaries));
+        int second = -1;
+        Result result = Result.UNDECIDED;
+        while (result == Result.UNDECIDED && second < WAIT) {
+            assertThat(rollout.deadline().toSeconds()).isGreaterThan(second);
+            second++;
+            long index = second < reported ? OLD : WRITTEN;
+            boolean up = health.charAt(Math.min(second, health.length() - 1)) == '+';
+            result = step(
+                    rollout,
+                    second,
+                    Stream.of("a", "b")
+                            .map(id -> TrialTest.checked(up ? applied(id, index) : critical(id, index), 10))
+                            .toArray(InstanceReport[]::new));
+        }
+        assertThat(second + " " + result).as(story).isEqualTo(expected);
     }
 
     @Test

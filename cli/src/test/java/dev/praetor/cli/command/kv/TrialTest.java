@@ -196,10 +196,12 @@ final class TrialTest {
         19, 2, 25, warning,  56 applied passes
         5,  5, 99, critical, 17 critical fails
         5,  5, 99, warning,  17 critical fails
-        5,  6, 7,  critical, 6 critical fails
+        5,  7, 9,  critical, 40 applied passes
+        5,  7, 99, critical, 17 critical fails
+        5,  8, 9,  critical, 8 critical fails
         99, 2, 99, critical, 20 critical fails
         """)
-    void forgivesOnlyAFailureThatBeginsBeforeTheReportAndEndsSoon(
+    void forgivesOnlyAFailureThatBeginsAroundTheReportAndEndsSoon(
             int reported, int from, int until, String health, String result) throws ClientException {
         assertThat(play(second -> checked(
                         report(
