@@ -166,7 +166,7 @@ public final class JRaftConsensus implements Consensus {
         BackoffOptions backoff =
                 new BackoffOptions(meta::getTerm, () -> electionTimeout, System::nanoTime, this::voteAllowance);
         LongSupplier ledTerm = () -> isActingLeader() ? meta.getTerm() : 0;
-        notices = new CommitNotices(id, transport, ledTerm, this::runOnDataThread);
+        notices = new CommitNotices(id, transport, ledTerm, stalls::allowanceMillis, this::runOnDataThread);
         TransportOptions options = EngineOptions.of(
                 settings,
                 transport,

@@ -5,6 +5,7 @@ import dev.praetor.consensus.SerialLoop;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 
 /**
@@ -52,17 +53,25 @@ public final class CommitNotices {
     private final String memberId;
     private final RaftTransport transport;
     private final LongSupplier ledTerm;
+    private final IntSupplier allowanceMillis;
     private final NoticeSchedule schedule = new NoticeSchedule();
     private final SerialLoop sender;
 
     /**
      * @param ledTerm supplies the term in which this member leads, or 0
+     * @param allowanceMillis supplies the time to add to each timeout while this member is starved of CPU
      * @param executor the thread that sends entries
      */
-    public CommitNotices(String memberId, RaftTransport transport, LongSupplier ledTerm, Executor executor) {
+    public CommitNotices(
+            String memberId,
+            RaftTransport transport,
+            LongSupplier ledTerm,
+            IntSupplier allowanceMillis,
+            Executor executor) {
         this.memberId = memberId;
         this.transport = transport;
         this.ledTerm = ledTerm;
+        this.allowanceMillis = allowanceMillis;
         sender = new SerialLoop(executor, this::sendDue);
     }
 
@@ -107,6 +116,7 @@ public final class CommitNotices {
                 wakeIf(schedule.ended(follower, notice.getTerm()));
             }
         };
-        transport.send(memberId, follower, RaftMessage.APPEND, notice.toByteArray(), TIMEOUT, callback);
+        Duration timeout = TIMEOUT.plusMillis(allowanceMillis.getAsInt());
+        transport.send(memberId, follower, RaftMessage.APPEND, notice.toByteArray(), timeout, callback);
     }
 }
