@@ -177,13 +177,15 @@ final class LocalReads implements Router {
             ServiceSpecificRequest request, Caller caller, long now) {
         Supplier<Reply<RpcResponse<IndexedCheckServiceNodes>>> plain =
                 () -> streams.call(HealthMethods.SERVICE_NODES, request, caller);
-        return including(target -> target.mayChange(request), request, caller, now, plain)
-                .then(read -> including(
-                        WriteTarget.renaming(request, Lists.orEmpty(read.value().nodes())),
-                        request,
-                        caller,
-                        now,
-                        () -> Reply.of(read)));
+        Predicate<WriteTarget> named = target -> target.mayChange(request);
+        return including(named, request, caller, now, plain).then(read -> {
+            Predicate<WriteTarget> moved =
+                    WriteTarget.moving(request, Lists.orEmpty(read.value().nodes()));
+            // The second read may go to another server, so it must include the first one's writes too.
+            return writes.including(moved, request.options(), now) == null
+                    ? Reply.of(read)
+                    : including(named.or(moved), request, caller, now, () -> Reply.of(read));
+        });
     }
 
     /**

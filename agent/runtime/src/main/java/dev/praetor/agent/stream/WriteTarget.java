@@ -147,23 +147,29 @@ record WriteTarget(int node, int serviceId, int checkId, int service, int destin
     }
 
     /**
-     * Selects the writes to the instances in a result that name another service. Registering an ID again under a new
-     * name removes the instance from its old service, and only a result shows which one that was.
+     * Selects the writes that name another service, but an instance or check in a result. Registering an ID again for
+     * another service removes it from its old one, and only a result shows which one that was.
      */
-    static Predicate<WriteTarget> renaming(ServiceSpecificRequest query, List<CheckServiceNode> result) {
+    static Predicate<WriteTarget> moving(ServiceSpecificRequest query, List<CheckServiceNode> result) {
         // Most reads follow no such write, and then need no index.
-        Set<List<Integer>> instances = new HashSet<>();
+        Set<List<Integer>> ids = new HashSet<>();
         return target -> {
             if (target.mayChange(query)) {
                 return false;
             }
-            if (instances.isEmpty()) {
-                result.forEach(each -> instances.add(List.of(
-                        hash(Objects.requireNonNull(each.node()).node()),
-                        hash(Objects.requireNonNull(each.service()).id()))));
+            if (ids.isEmpty()) {
+                result.forEach(instance -> addIds(instance, ids));
             }
-            return instances.contains(List.of(target.node, target.serviceId));
+            return ids.contains(List.of(target.node, target.serviceId, NONE))
+                    || ids.contains(List.of(target.node, NONE, target.checkId));
         };
+    }
+
+    /** Adds the hashes of node, service ID and check ID, with one entry for the instance and one for each check. */
+    private static void addIds(CheckServiceNode instance, Set<List<Integer>> ids) {
+        int node = hash(Objects.requireNonNull(instance.node()).node());
+        ids.add(List.of(node, hash(Objects.requireNonNull(instance.service()).id()), NONE));
+        Lists.orEmpty(instance.checks()).forEach(check -> ids.add(List.of(node, NONE, hash(check.checkId()))));
     }
 
     /** Returns whether the write may have changed a service that has these instances. The name may be empty. */

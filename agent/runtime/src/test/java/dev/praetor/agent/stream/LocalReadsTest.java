@@ -35,6 +35,8 @@ import dev.praetor.model.acl.ACLTokenDeleteRequest;
 import dev.praetor.model.acl.ACLTokenSetRequest;
 import dev.praetor.model.catalog.CheckServiceNodeCodec;
 import dev.praetor.model.catalog.IndexedCheckServiceNodes;
+import dev.praetor.model.catalog.NodeServiceBuilder;
+import dev.praetor.model.catalog.RegisterRequestBuilder;
 import dev.praetor.model.catalog.ServicePolicy;
 import dev.praetor.model.config.ConfigEntryRequest;
 import dev.praetor.model.config.entry.ServiceConfigEntry;
@@ -641,6 +643,43 @@ final class LocalReadsTest {
         registerOnly("web", "renamed");
 
         assertThat(call(local, HealthMethods.SERVICE_NODES, web).nodes()).isEmpty();
+    }
+
+    @Test
+    void anInstanceThatGotItsNameBackIsVisibleAlthoughTheFollowerLags() {
+        ServiceSpecificRequest web = query("web", ROOT).build();
+        call(
+                local,
+                CatalogMethods.REGISTER,
+                new RegisterRequestBuilder()
+                        .node("a")
+                        .skipNodeUpdate(true)
+                        .service(new NodeServiceBuilder()
+                                .id("web")
+                                .service("renamed")
+                                .build())
+                        .writeRequest(WriteRequest.reportingIndex(ROOT))
+                        .build());
+        onFollower = call(server, HealthMethods.SERVICE_NODES, web);
+
+        registerOnly("web", "web");
+
+        assertThat(call(local, HealthMethods.SERVICE_NODES, web).nodes()).hasSize(1);
+    }
+
+    @Test
+    void aCheckThatMovedLeavesItsOldServiceAlthoughTheFollowerLags() {
+        ServiceSpecificRequest web = query("web", ROOT).build();
+        onFollower = call(server, HealthMethods.SERVICE_NODES, web);
+
+        write(local, CatalogMethods.REGISTER, """
+            'Node': 'a', 'SkipNodeUpdate': true, 'Service': {'ID': 'db', 'Service': 'db'},
+            'Check': {'Node': 'a', 'CheckID': 'web', 'Name': 'up', 'ServiceID': 'db', 'ServiceName': 'db'}\
+            """);
+
+        assertThat(call(local, HealthMethods.SERVICE_NODES, web).nodes())
+                .singleElement()
+                .satisfies(instance -> assertThat(instance.checks()).isNullOrEmpty());
     }
 
     @Test
