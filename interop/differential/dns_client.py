@@ -21,9 +21,7 @@ def lookup(host, name, kind):
         sections[section] = []
         for _ in range(count):
             record, at = read_record(data, at)
-            # Consul repeats a node's TXT records for each of its instances; golden-differs.txt pins that difference.
-            if not (section == "Additional" and " TXT " in record and record in sections[section]):
-                sections[section].append(record)
+            sections[section].append(record)
     return data[3] & 15, sections
 
 

@@ -204,7 +204,6 @@ public final class ServiceAnswers {
         Addresses addresses = Addresses.in(datacenter, settings);
         Draft draft = Draft.inAnyOrder();
         Set<String> seen = new HashSet<>();
-        Set<String> nodesWithMeta = new HashSet<>();
         String requested = textOf(question.name());
         for (CheckServiceNode instance : instances) {
             Node node = Objects.requireNonNull(instance.node());
@@ -235,9 +234,7 @@ public final class ServiceAnswers {
                             RecordTypes.SRV,
                             ttl,
                             new Data.Service(PRIORITY, weight(instance), port & 0xFFFF, target)));
-            if (nodesWithMeta.add(node.node())) {
-                addMeta(draft, node, nodeName, ttl);
-            }
+            addMeta(draft, node, nodeName, ttl);
         }
         return draft;
     }
