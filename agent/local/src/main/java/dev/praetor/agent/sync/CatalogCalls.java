@@ -10,6 +10,7 @@ import dev.praetor.base.Lists;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
 import dev.praetor.model.catalog.HealthCheck;
+import dev.praetor.model.catalog.IndexedNodeServiceList;
 import dev.praetor.model.catalog.MaintenanceOrder;
 import dev.praetor.model.catalog.Node;
 import dev.praetor.model.catalog.NodeServiceList;
@@ -103,7 +104,7 @@ final class CatalogCalls {
                                     ? read(true, tries)
                                     : Reply.of(new ReadResult(
                                             view(
-                                                    services.value().nodeServices(),
+                                                    services.value(),
                                                     checks.value().healthChecks()),
                                             removals(pending, started),
                                             Lists.orEmpty(services.value().maintenance()))));
@@ -146,7 +147,8 @@ final class CatalogCalls {
                 .map(response -> response.value());
     }
 
-    private RemoteView view(@Nullable NodeServiceList services, @Nullable List<HealthCheck> checks) {
+    private RemoteView view(IndexedNodeServiceList read, @Nullable List<HealthCheck> checks) {
+        NodeServiceList services = read.nodeServices();
         if (services == null) {
             return new RemoteView(false, null, checks);
         }
@@ -156,6 +158,7 @@ final class CatalogCalls {
                 stored != null
                         && Names.same(stored.node(), node.name())
                         && (stored.id().isEmpty() || stored.id().equals(node.id())),
+                read.meta().resultsFilteredByAcls(),
                 services.servicesOf(node.name()),
                 checks);
     }

@@ -176,8 +176,7 @@ record CatalogWriter(CatalogCalls catalog, SyncJournal journal, LocalState state
     /** A check that the catalog lacks is critical from the start, which says nothing until it has a result. */
     private static boolean hidesFailure(LocalCheck local, RemoteView stored) {
         HealthCheck check = local.check();
-        NodeService service = stored.service(check.serviceId());
-        if (!check.isCritical() || service == null || SyncPlan.belongsToServers(service)) {
+        if (!check.isCritical() || !stored.hasOwnService(check.serviceId())) {
             return false;
         }
         HealthCheck existing = stored.check(local.id());

@@ -18,12 +18,15 @@ record Entry(Kind kind, String id) {
     static Entry of(SyncStep step) {
         return switch (step) {
             case SyncStep.PushNode() -> NODE;
-            case SyncStep.PushService push ->
-                new Entry(Kind.SERVICE, push.service().id());
-            case SyncStep.DropService(String id) -> new Entry(Kind.SERVICE, id);
+            case SyncStep.PushService push -> ofService(push.service().id());
+            case SyncStep.DropService(String id) -> ofService(id);
             case SyncStep.PushCheck(LocalCheck check) -> ofCheck(check.id());
             case SyncStep.DropCheck(String id) -> ofCheck(id);
         };
+    }
+
+    static Entry ofService(String id) {
+        return new Entry(Kind.SERVICE, id);
     }
 
     static Entry ofCheck(String id) {

@@ -16,6 +16,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.base.task.Tasks;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.NodeService;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.error.Outage;
 import dev.praetor.protocol.Nothing;
 import java.util.List;
@@ -144,6 +145,14 @@ final class Reconciler {
         return step instanceof SyncStep.PushService push ? tags.sent(push.service()) : List.of();
     }
 
+    /** Omits a rejected deregistration, because no read could ever show that its service is gone. */
+    private List<String> knownServices() {
+        return remote.serviceIds().stream()
+                .filter(remote::hasOwnService)
+                .filter(id -> local.saved().service(id) != null || rejections.of(Entry.ofService(id)) == null)
+                .toList();
+    }
+
     private void persist(List<StoreChange> changes) {
         if (!changes.isEmpty()) {
             store.write(changes).whenDone(_ -> {});
@@ -176,6 +185,7 @@ final class Reconciler {
         private final Map<Entry, Standing> failed = new ConcurrentHashMap<>();
 
         private volatile boolean hasRead;
+        private volatile boolean readDenied;
         private volatile boolean needsFullSync;
 
         Run(Backlog.Round round, Runnable onEnd) {
@@ -219,6 +229,7 @@ final class Reconciler {
                         return;
                     }
                     Objects.requireNonNull(removed).apply(read.removals());
+                    read.view().assumeHidden(knownServices());
                     remote = read.view();
                     hasRead = true;
                     List<TagOverrides.Takeover> takeovers = takeovers();
@@ -233,14 +244,29 @@ final class Reconciler {
                     if (!stopped) {
                         journal.readFailed(cause);
                     }
-                    retryAll();
+                    if (ErrorCode.of(cause).isDenial() && remote.hasOwnNode()) {
+                        compareWithLastView();
+                    } else {
+                        retryAll();
+                    }
                 }
             }
         }
 
+        /** The agent token may have been deleted while the services' tokens still work. */
+        private void compareWithLastView() {
+            readDenied = true;
+            needsFullSync = true;
+            backlog.requestFullSync();
+            local.saved().services().values().stream()
+                    .filter(Reconciler.this::mayHaveOverriddenTags)
+                    .forEach(service -> failed.put(Entry.ofService(service.id()), Standing.REJECTED));
+            compare();
+        }
+
         void compare() {
             LocalSnapshot snapshot = local.saved();
-            LocalChange change = hasRead ? SyncPlan.everything(snapshot, remote) : round.change();
+            LocalChange change = hasRead || readDenied ? SyncPlan.everything(snapshot, remote) : round.change();
             if (waitsForNode()) {
                 if (failed.containsKey(Entry.NODE)) {
                     backlog.add(change);

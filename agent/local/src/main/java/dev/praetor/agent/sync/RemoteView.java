@@ -14,35 +14,45 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The catalog's entries for this node, as far as the agent knows: read from the catalog, then updated with each write.
+ * The agent token may not be allowed to read them all, so a service that the view lacks can still be in the catalog.
  * Thread-safe, because the writes of a stage complete concurrently.
  */
 final class RemoteView {
 
     private boolean nodeInSync;
     private boolean ownNode;
+    private final boolean filtered;
+
+    /** The services that the last read could not show, but that an earlier read or a write has found. */
+    private final Set<String> hidden = new HashSet<>();
+
     private final Map<String, NodeService> services = new TreeMap<>();
     private final Map<String, HealthCheck> checks = new TreeMap<>();
     private final Map<String, Set<String>> checkIdsByService = new HashMap<>();
 
     RemoteView(boolean nodeInSync, @Nullable List<NodeService> services, @Nullable List<HealthCheck> checks) {
-        this(nodeInSync, nodeInSync, services, checks);
+        this(nodeInSync, nodeInSync, false, services, checks);
     }
 
     /**
      * @param nodeInSync whether the catalog's node entry matches the agent's
      * @param ownNode whether the catalog has the node, and not under another agent's ID
+     * @param filtered whether ACLs removed services from the read
      */
     RemoteView(
             boolean nodeInSync,
             boolean ownNode,
+            boolean filtered,
             @Nullable List<NodeService> services,
             @Nullable List<HealthCheck> checks) {
         this.nodeInSync = nodeInSync;
         this.ownNode = ownNode;
+        this.filtered = filtered;
         if (services != null) {
             services.forEach(this::put);
         }
@@ -56,7 +66,25 @@ final class RemoteView {
     }
 
     synchronized Collection<String> serviceIds() {
-        return List.copyOf(services.keySet());
+        return Stream.concat(services.keySet().stream(), hidden.stream()).toList();
+    }
+
+    /** Returns whether the catalog may have services that the read did not show. An unreadable node looks missing. */
+    synchronized boolean isPartial() {
+        return filtered || !ownNode;
+    }
+
+    /** Takes over the previously known services that this read may have hidden. */
+    synchronized void assumeHidden(Collection<String> ids) {
+        if (isPartial()) {
+            ids.stream().filter(id -> !services.containsKey(id)).forEach(hidden::add);
+        }
+    }
+
+    /** Returns whether the catalog has this service, and the agent may remove it. */
+    synchronized boolean hasOwnService(String id) {
+        NodeService service = services.get(id);
+        return service == null ? hidden.contains(id) : !SyncPlan.belongsToServers(service);
     }
 
     synchronized Collection<String> checkIds() {
@@ -101,6 +129,9 @@ final class RemoteView {
                 // The catalog copies the name and tags of the stored service, which may be older than the local one.
                 NodeService owner = services.get(check.check().serviceId());
                 put((owner == null ? check : check.describing(owner)).check());
+                if (owner == null && !check.check().serviceId().isEmpty()) {
+                    hidden.add(check.check().serviceId());
+                }
             }
             case SyncStep.DropService(String id) -> removeService(id);
             case SyncStep.DropCheck(String id) -> removeCheck(id);
@@ -109,6 +140,7 @@ final class RemoteView {
 
     private void put(NodeService service) {
         services.put(service.id(), service);
+        hidden.remove(service.id());
     }
 
     private void put(HealthCheck check) {
@@ -122,6 +154,7 @@ final class RemoteView {
     /** Removes a service with its checks, as the catalog does. */
     private void removeService(String id) {
         services.remove(id);
+        hidden.remove(id);
         Set<String> serviceChecks = checkIdsByService.remove(id);
         if (serviceChecks != null) {
             checks.keySet().removeAll(serviceChecks);

@@ -28,7 +28,7 @@ record SyncJournal(String nodeId, AclObserver observer) {
             log.debug("Node info in sync");
         }
         for (String id : local.services().keySet()) {
-            if (!outOfSync.contains(new Entry(Entry.Kind.SERVICE, id))) {
+            if (!outOfSync.contains(Entry.ofService(id))) {
                 log.atDebug().addKeyValue("service", id).log("Service in sync");
             }
         }

@@ -275,9 +275,8 @@ record SyncPlan(List<List<SyncStep>> stages, Set<String> deferred, Set<Entry> ou
             List<SyncStep> removals = new ArrayList<>();
             for (String id : ids) {
                 LocalService service = local.service(id);
-                NodeService existing = remote.service(id);
                 if (service == null) {
-                    if (existing != null && !belongsToServers(existing)) {
+                    if (remote.hasOwnService(id)) {
                         removals.add(new SyncStep.DropService(id));
                     }
                 } else if (needsWrite(service) && !heldServices.contains(id)) {
@@ -308,9 +307,10 @@ record SyncPlan(List<List<SyncStep>> stages, Set<String> deferred, Set<Entry> ou
                     : hasSameToken(check, service) && standingOf(check) == Standing.FRESH;
         }
 
+        /** If the agent cannot see whether the catalog has the service, the check's write finds out. */
         private boolean waitsForService(LocalCheck check) {
             String id = check.check().serviceId();
-            return heldServices.contains(id) && remote.service(id) == null;
+            return heldServices.contains(id) && remote.service(id) == null && !remote.isPartial();
         }
 
         private List<SyncStep> checks(Set<String> ids) {
@@ -331,9 +331,8 @@ record SyncPlan(List<List<SyncStep>> stages, Set<String> deferred, Set<Entry> ou
 
         /** The catalog removes checks with their service, and the agent must not remove the servers' own checks. */
         private boolean shouldRemove(HealthCheck check) {
-            NodeService owner = remote.service(check.serviceId());
             boolean removedWithService =
-                    owner != null && local.service(check.serviceId()) == null && !belongsToServers(owner);
+                    remote.hasOwnService(check.serviceId()) && local.service(check.serviceId()) == null;
             return !check.checkId().equals(GOSSIP_CHECK) && !removedWithService;
         }
     }

@@ -80,6 +80,12 @@ final class FakeCatalog implements Router {
     /** The last contact that stale reads report. */
     Duration lag = Duration.ZERO;
 
+    /** Whether ACLs hide all services and checks from reads. */
+    boolean filtering;
+
+    /** Whether reads fail because their token no longer exists. */
+    boolean denyingReads;
+
     boolean holding;
     int reads;
     int leaderReads;
@@ -107,19 +113,24 @@ final class FakeCatalog implements Router {
         if (failure != null) {
             return Reply.failed(RpcException.received(failure));
         }
+        if (denyingReads && request instanceof NodeSpecificRequest) {
+            return Reply.failed(RpcException.received("ACL not found"));
+        }
         boolean stale =
                 request instanceof NodeSpecificRequest read && read.options().allowStale();
-        QueryMeta meta =
-                new QueryMetaBuilder().lastContact(stale ? lag : Duration.ZERO).build();
+        QueryMeta meta = new QueryMetaBuilder()
+                .lastContact(stale ? lag : Duration.ZERO)
+                .resultsFilteredByAcls(filtering)
+                .build();
         if (method.equals(CatalogMethods.NODE_SERVICE_LIST)) {
             reads++;
             leaderReads += stale ? 0 : 1;
-            NodeServiceList list = new NodeServiceList(node, List.copyOf(services.values()));
+            NodeServiceList list = new NodeServiceList(node, filtering ? List.of() : List.copyOf(services.values()));
             return of(new IndexedNodeServiceList(
                     list, removals.isEmpty() ? null : List.copyOf(removals), List.copyOf(orders), meta));
         }
         if (method.equals(HealthMethods.NODE_CHECKS)) {
-            return of(new IndexedHealthChecks(List.copyOf(checks.values()), meta));
+            return of(new IndexedHealthChecks(filtering ? List.of() : List.copyOf(checks.values()), meta));
         }
         return switch (request) {
             case MaintenanceUpdate update -> onOrderUpdate.apply(update).then(FakeCatalog::of);

@@ -263,6 +263,55 @@ class RejectedEntriesTest {
         assertThat(catalog.checks).containsKey("_node_maintenance");
     }
 
+    @ParameterizedTest
+    @FieldSource("REJECTIONS")
+    void aRejectedServiceThatTheAgentCannotReadStillGetsItsHealth(String error) {
+        catalog.filtering = true;
+        rejectBadPort(error);
+        register("web", BAD_PORT);
+        timers.advance(Duration.ofMinutes(2));
+        for (String status : List.of("critical", "passing")) {
+            report("web", status);
+            assertThat(catalog.checks.get("web").status()).isEqualTo(status);
+        }
+        assertThat(errorOf(registrar.serviceMaintenance("web", true, "", ""))).isEmpty();
+        assertThat(catalog.checks).containsKey("_service_maintenance:web");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anUnreadableServiceWithoutAValidTokenIsRemovedWhenItEnds(boolean deregisters) {
+        catalog.filtering = true;
+        reject("ACL not found", _ -> true);
+        timers.advance(Duration.ofMinutes(5));
+        assertThat(catalog.services).containsOnlyKeys("web");
+        if (deregisters) {
+            assertThat(errorOf(registrar.deregisterService("web"))).isEmpty();
+        } else {
+            report("web", "critical");
+        }
+        assertThat(catalog.services).isEmpty();
+    }
+
+    @Test
+    void aDeletedAgentTokenDoesNotFreezeHealthOrUndoOverriddenTags() {
+        Map<String, ?> db = Map.of("name", "db", "port", 1, "enable_tag_override", true);
+        Map<String, ?> moved = Map.of("name", "db", "port", 2, "enable_tag_override", true);
+        assertThat(errorOf(registrar.registerService(ConfiguredDefinitions.service(db), "", Origin.API, false)))
+                .isEmpty();
+        catalog.denyingReads = true;
+        timers.advance(Duration.ofMinutes(2));
+        assertThat(errorOf(registrar.registerService(ConfiguredDefinitions.service(moved), "", Origin.API, false)))
+                .isEmpty();
+        report("web", "critical");
+        assertThat(catalog.checks.get("web").status()).isEqualTo("critical");
+        assertThat(catalog.services.get("db").port()).isEqualTo(1);
+
+        catalog.denyingReads = false;
+        timers.advance(Duration.ofSeconds(30));
+        assertThat(catalog.services.get("db").port()).isEqualTo(2);
+    }
+
     @Test
     void aRejectedUpdateOfTheNodeFreezesNothing() {
         reject("Invalid node metadata", request -> !request.skipNodeUpdate());
