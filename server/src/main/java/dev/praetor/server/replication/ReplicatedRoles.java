@@ -44,7 +44,10 @@ record ReplicatedRoles(String datacenter) implements ReplicatedKind<ACLRole, ACL
 
     @Override
     public Entry entry(ACLRole role) {
-        return new Entry(AclRows.key(role.id()), role.hash(), role.raftIndex().modifyIndex());
+        return new Entry(
+                AclRows.key(role.id()),
+                AclRows.content(role.hash(), role.serviceIdentities(), role.nodeIdentities(), ""),
+                role.raftIndex().modifyIndex());
     }
 
     @Override

@@ -2,7 +2,6 @@ package dev.praetor.server.replication;
 
 import static dev.praetor.base.Lists.orEmpty;
 
-import dev.praetor.base.Bytes;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.acl.ACLTokenBatchDeleteRequest;
@@ -20,7 +19,7 @@ import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.acl.AclTables;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.modules.MessageType;
-import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -78,27 +77,28 @@ record ReplicatedTokens(String datacenter, BooleanSupplier linksReplicated)
     public Entry entry(ACLTokenListStub listed) {
         return new Entry(
                 AclRows.key(listed.accessorId()),
-                content(listed.hash(), listed.secretId()),
+                AclRows.content(
+                        listed.hash(),
+                        listed.serviceIdentities(),
+                        listed.nodeIdentities(),
+                        unhashed(listed.secretId(), listed.expirationTime())),
                 listed.raftIndex().modifyIndex());
     }
 
-    /** The hash does not cover the secret, which changes if a token is deleted and recreated. */
-    private static @Nullable Bytes content(@Nullable Bytes hash, String secret) {
-        if (hash == null) {
-            return null;
-        }
-        byte[] secretBytes = secret.getBytes(StandardCharsets.UTF_8);
-        byte[] content = new byte[hash.length() + secretBytes.length];
-        System.arraycopy(hash.array(), 0, content, 0, hash.length());
-        System.arraycopy(secretBytes, 0, content, hash.length(), secretBytes.length);
-        return Bytes.wrap(content);
+    /** These change if a token is deleted and recreated. */
+    private static String unhashed(String secret, @Nullable Instant expiration) {
+        return expiration == null ? secret : secret + " " + expiration.getEpochSecond();
     }
 
     @Override
     public Entry fetchedEntry(ACLToken token) {
         return new Entry(
                 AclRows.key(token.accessorId()),
-                content(token.hash(), token.secretId()),
+                AclRows.content(
+                        token.hash(),
+                        token.serviceIdentities(),
+                        token.nodeIdentities(),
+                        unhashed(token.secretId(), token.expirationTime())),
                 token.raftIndex().modifyIndex());
     }
 

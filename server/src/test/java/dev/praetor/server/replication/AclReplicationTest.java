@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.build.Seed;
 import dev.praetor.model.acl.ACLLink;
+import dev.praetor.model.acl.ACLNodeIdentity;
 import dev.praetor.model.acl.ACLPolicy;
 import dev.praetor.model.acl.ACLPolicyBuilder;
 import dev.praetor.model.acl.ACLPolicyDeleteRequest;
@@ -13,6 +14,7 @@ import dev.praetor.model.acl.ACLReplicationStatus;
 import dev.praetor.model.acl.ACLRole;
 import dev.praetor.model.acl.ACLRoleBuilder;
 import dev.praetor.model.acl.ACLRoleSetRequest;
+import dev.praetor.model.acl.ACLServiceIdentity;
 import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.acl.ACLTokenBuilder;
 import dev.praetor.model.acl.ACLTokenDeleteRequest;
@@ -183,7 +185,7 @@ class AclReplicationTest {
         ACLPolicy policy = createPolicy("p1", "");
         ACLToken token = token(policy, false);
         startTasks();
-        reachable = false;
+        cutOffTokenReplication();
         primary.call(AclMethods.TOKEN_DELETE, new ACLTokenDeleteRequest(token.accessorId(), "", AS_ROOT));
         primary.call(
                 AclMethods.TOKEN_SET,
@@ -196,6 +198,41 @@ class AclReplicationTest {
                         "",
                         AS_ROOT));
         reachable = true;
+        secondary.advance(Duration.ofMinutes(2));
+        assertReplicated();
+    }
+
+    @Test
+    void replicatesNewExpirationOfRecreatedToken() {
+        ACLToken token = token(createPolicy("p1", ""), false);
+        startTasks();
+        cutOffTokenReplication();
+        primary.call(AclMethods.TOKEN_DELETE, new ACLTokenDeleteRequest(token.accessorId(), "", AS_ROOT));
+        ACLToken expiring = ACLTokenBuilder.from(token)
+                .expirationTime(token.createTime().plusSeconds(3600))
+                .build();
+        assertThat(primary.call(AclMethods.TOKEN_SET, new ACLTokenSetRequest(expiring, true, "", AS_ROOT))
+                        .hash())
+                .isEqualTo(token.hash());
+        reachable = true;
+        secondary.advance(Duration.ofMinutes(2));
+        assertReplicated();
+    }
+
+    @Test
+    void replicatesChangeOfIdentityThatKeepsTheHash() {
+        ACLToken forService = new ACLTokenBuilder()
+                .serviceIdentities(List.of(new ACLServiceIdentity("web", List.of("dc2"))))
+                .build();
+        ACLToken token = primary.call(AclMethods.TOKEN_SET, new ACLTokenSetRequest(forService, true, "", AS_ROOT));
+        startTasks();
+        ACLToken forNode = ACLTokenBuilder.from(token)
+                .serviceIdentities(null)
+                .nodeIdentities(List.of(new ACLNodeIdentity("web", "dc2")))
+                .build();
+        assertThat(primary.call(AclMethods.TOKEN_SET, new ACLTokenSetRequest(forNode, false, "", AS_ROOT))
+                        .hash())
+                .isEqualTo(token.hash());
         secondary.advance(Duration.ofMinutes(2));
         assertReplicated();
     }
@@ -363,6 +400,13 @@ class AclReplicationTest {
                         AS_ROOT));
     }
 
+    /** Also ends the blocking query in flight, which would still deliver the next change. */
+    private void cutOffTokenReplication() {
+        reachable = false;
+        token(createPolicy("other", ""), false);
+        secondary.advance(Duration.ofSeconds(5));
+    }
+
     private void assertReplicated() {
         assertThat(rows(secondary, AclTables.POLICIES, ACLPolicy::id))
                 .isEqualTo(rows(primary, AclTables.POLICIES, ACLPolicy::id));
@@ -389,7 +433,8 @@ class AclReplicationTest {
                     id.apply(row),
                     switch (row) {
                         case ACLPolicy policy -> policy.name() + policy.rules() + policy.hash();
-                        case ACLToken token -> token.secretId() + token.hash();
+                        case ACLToken token ->
+                            token.secretId() + token.hash() + token.expirationTime() + token.nodeIdentities();
                         case ACLRole role -> role.name() + role.hash();
                         default -> throw new AssertionError(row);
                     });
