@@ -51,8 +51,13 @@ public final class SettingsComparison {
         }
         if (unknown.contains(SettingNames.INTENTION_POLICY)
                 && serversByValue(standbys, SettingNames.INTENTION_POLICY).containsKey("\"allow\"")) {
-            warnings.add("The new servers allow mesh connections that match no intention, so they open the mesh if"
-                    + " Consul's default_intention_policy or acl.default_policy closes it");
+            String opening = "The new servers allow mesh connections that match no intention, so they open the mesh";
+            if (serversByValue(consul, SettingNames.DEFAULT_POLICY).containsKey("\"deny\"")) {
+                failures.add(opening + " that Consul's acl.default_policy closes. If Consul's default_intention_policy"
+                        + " is allow too, let the standbys reach its HTTP API to confirm that");
+            } else {
+                warnings.add(opening + " if Consul's default_intention_policy or acl.default_policy closes it");
+            }
         }
         return finding(failures, warnings, unknown, Names.join(List.copyOf(consul.keySet())));
     }

@@ -229,7 +229,7 @@ final class StandbySettingsTest {
         "allow" | "deny"  | fail | default_intention_policy is "allow" on server-9
         "deny"  | "allow" | fail | default_intention_policy is "deny" on server-9
                 | "deny"  | warn | unknown: default_intention_policy
-                | "allow" | warn | they open the mesh
+                | "allow" | fail | they open the mesh that Consul
         """)
     void thePreflightTakesTheIntentionPolicyOnlyFromAReport(
             @Nullable String consul, String own, String level, String message) throws IOException {
