@@ -46,6 +46,7 @@ public record Finding(
             "intentions",
             "membership",
             "grpc",
+            "registrations",
             "proxies",
             "dns",
             "federation",

@@ -52,7 +52,8 @@ import org.slf4j.event.Level;
  * says that it has no leader, the agent tries the next address. If the list is long, attempts at silent addresses overlap,
  * and the first response ends the others. Other RPCs follow only once a server has responded.
  *
- * <p>The methods are thread-safe. The state is owned by a serial executor, which also runs the listener.
+ * <p>The methods are thread-safe. The state is owned by a serial executor, which also runs the listener. The class is
+ * long because heartbeats, attempts and the choice of a server all change that state.
  */
 public final class HeartbeatSender implements ServerChoice, AutoCloseable {
 
