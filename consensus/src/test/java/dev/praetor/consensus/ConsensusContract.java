@@ -111,6 +111,10 @@ abstract class ConsensusContract {
             await(leader.consensus().addMember(new Member(id, "127.0.0.1:8300", !id.equals("non-voter"))));
 
             for (int number = 0; number < 10; number++) {
+                if (number % 2 == 1) {
+                    // The last write of a burst must arrive too.
+                    awaitApplied(leader.consensus().apply(set("burst", id + number), Consensus.ANY_TERM));
+                }
                 long index = awaitApplied(leader.consensus().apply(set(id + number, "v"), Consensus.ANY_TERM));
 
                 await().pollInterval(Duration.ofMillis(2))

@@ -61,6 +61,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -166,7 +167,7 @@ public final class JRaftConsensus implements Consensus {
         BackoffOptions backoff =
                 new BackoffOptions(meta::getTerm, () -> electionTimeout, System::nanoTime, this::voteAllowance);
         LongSupplier ledTerm = () -> isActingLeader() ? meta.getTerm() : 0;
-        notices = new CommitNotices(id, transport, ledTerm, stalls::allowanceMillis, this::runOnDataThread);
+        notices = new CommitNotices(id, transport, ledTerm, stalls::allowanceMillis, this::dataExecutor);
         TransportOptions options = EngineOptions.of(
                 settings,
                 transport,
@@ -275,8 +276,8 @@ public final class JRaftConsensus implements Consensus {
         return node.getNodeState() == State.STATE_LEADER && !disk.isBypassed();
     }
 
-    private void runOnDataThread(Runnable task) {
-        registration.dataExecutor().execute(task);
+    private ScheduledExecutorService dataExecutor() {
+        return registration.dataExecutor();
     }
 
     private void applied(Position last) {

@@ -3,10 +3,12 @@ package dev.praetor.consensus.jraft.rpc;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import dev.praetor.consensus.SerialLoop;
 import java.time.Duration;
-import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * Tells followers of a commit at once. Thread-safe; no method blocks or takes one of JRaft's locks.
@@ -31,8 +33,9 @@ import java.util.function.LongSupplier;
  * in either order. It then gets a notice and is <em>busy</em> until that request ends, so a frozen follower has one in
  * flight at most. A failed notice is not repeated, because the next heartbeat says the same.
  *
- * <p>Notices are sent by the thread that sends entries, after the batch that a commit has released. That batch carries
- * the commit index, so a busy leader sends few notices. They use the data connection, and never delay a heartbeat.
+ * <p>A notice wakes every follower a second time for one write, so only a lone commit gets it at once. If a commit
+ * closely follows another, the leader waits for a {@linkplain NoticeSchedule#PAUSE pause} in the writes. Until then, each
+ * request with entries carries the commit index anyway. Notices use the data connection, and never delay a heartbeat.
  *
  * <p><b>Alternatives that fail.</b>
  *
@@ -55,29 +58,34 @@ public final class CommitNotices {
     private final LongSupplier ledTerm;
     private final IntSupplier allowanceMillis;
     private final NoticeSchedule schedule = new NoticeSchedule();
+    private final Supplier<ScheduledExecutorService> executor;
     private final SerialLoop sender;
+
+    /** Whether a timer will run the sender, so that nothing needs to wake it. */
+    private volatile boolean waiting;
 
     /**
      * @param ledTerm supplies the term in which this member leads, or 0
      * @param allowanceMillis supplies the time to add to each timeout while this member is starved of CPU
-     * @param executor the thread that sends entries
+     * @param executor supplies the thread that sends entries
      */
     public CommitNotices(
             String memberId,
             RaftTransport transport,
             LongSupplier ledTerm,
             IntSupplier allowanceMillis,
-            Executor executor) {
+            Supplier<ScheduledExecutorService> executor) {
         this.memberId = memberId;
         this.transport = transport;
         this.ledTerm = ledTerm;
         this.allowanceMillis = allowanceMillis;
-        sender = new SerialLoop(executor, this::sendDue);
+        this.executor = executor;
+        sender = new SerialLoop(task -> executor.get().execute(task), this::sendDue);
     }
 
     /** Reports the last applied entry, once readers can see it. */
     public void applied(long index, long term) {
-        wakeIf(schedule.applied(index, term));
+        wakeIf(schedule.applied(index, term, System.nanoTime()));
     }
 
     /** Reports a request with entries. */
@@ -92,7 +100,7 @@ public final class CommitNotices {
 
     private void wakeIf(boolean due) {
         try {
-            if (due) {
+            if (due && !waiting) {
                 sender.wake();
             }
         } catch (RejectedExecutionException stopped) {
@@ -100,8 +108,24 @@ public final class CommitNotices {
         }
     }
 
+    @SuppressWarnings("FutureReturnValueIgnored") // the timer only wakes the sender
     private void sendDue() {
-        schedule.takeDue(ledTerm.getAsLong()).forEach(this::send);
+        long delay = schedule.delayNanos(System.nanoTime());
+        if (delay == 0) {
+            schedule.takeDue(ledTerm.getAsLong()).forEach(this::send);
+        } else if (!waiting) {
+            waiting = true;
+            try {
+                executor.get().schedule(this::stopWaiting, delay, TimeUnit.NANOSECONDS);
+            } catch (RejectedExecutionException stopped) {
+                // The member is closing.
+            }
+        }
+    }
+
+    private void stopWaiting() {
+        waiting = false;
+        wakeIf(true);
     }
 
     private void send(String follower, AppendEntriesRequest notice) {

@@ -2,6 +2,7 @@ package dev.praetor.consensus.jraft.rpc;
 
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -10,6 +11,9 @@ import java.util.Map;
  * in which this member has sent entries. The methods that return a boolean say whether a notice is due. Thread-safe.
  */
 final class NoticeSchedule {
+
+    /** The gap between two commits from which the second counts as a lone one. */
+    static final Duration PAUSE = Duration.ofMillis(4);
 
     /** Guarded by the schedule. */
     private static final class Follower {
@@ -36,6 +40,13 @@ final class NoticeSchedule {
     /** The last applied entry of {@link #term}, or 0. */
     @GuardedBy("this")
     private long applied;
+
+    @GuardedBy("this")
+    private long appliedAtNanos;
+
+    /** Whether the last commit closely followed another. */
+    @GuardedBy("this")
+    private boolean inBurst;
 
     synchronized void sending(String id, AppendEntriesRequest request) {
         if (request.getTerm() > term) {
@@ -64,12 +75,19 @@ final class NoticeSchedule {
         return follower.isDue(applied);
     }
 
-    synchronized boolean applied(long index, long entryTerm) {
+    synchronized boolean applied(long index, long entryTerm, long nowNanos) {
         if (entryTerm != term) {
             return false;
         }
+        inBurst = applied != 0 && nowNanos - appliedAtNanos < PAUSE.toNanos();
         applied = index;
+        appliedAtNanos = nowNanos;
         return followers.values().stream().anyMatch(follower -> follower.isDue(index));
+    }
+
+    /** Returns how long to wait before {@link #takeDue}, because the next entries will probably replace the notices. */
+    synchronized long delayNanos(long nowNanos) {
+        return inBurst ? Math.max(0, appliedAtNanos + PAUSE.toNanos() - nowNanos) : 0;
     }
 
     /** Reports that a notice has got a response, or has failed. */

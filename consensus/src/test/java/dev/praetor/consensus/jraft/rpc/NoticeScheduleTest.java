@@ -44,7 +44,7 @@ final class NoticeScheduleTest {
         replicate("c", entry(6, 2, 4));
         assertThat(schedule.takeDue(2)).isEmpty();
 
-        assertThat(schedule.applied(6, 2)).isTrue();
+        assertThat(schedule.applied(6, 2, 0)).isTrue();
 
         AppendEntriesRequest.Builder expected = entry(6, 2, 6).toBuilder().clearEntries();
         assertThat(schedule.takeDue(2))
@@ -55,7 +55,7 @@ final class NoticeScheduleTest {
     @Test
     void aSlowFollowerGetsItsNoticeWhenItAcknowledges() {
         schedule.sending("b", entry(5, 2, 4));
-        assertThat(schedule.applied(5, 2)).isFalse();
+        assertThat(schedule.applied(5, 2, 0)).isFalse();
         assertThat(schedule.acknowledged("b", entry(5, 2, 4))).isTrue();
         assertThat(schedule.takeDue(2)).containsOnlyKeys("b");
     }
@@ -63,15 +63,31 @@ final class NoticeScheduleTest {
     @Test
     void theNextEntriesReplaceANotice() {
         replicate("b", entry(5, 2, 4));
-        schedule.applied(5, 2);
+        schedule.applied(5, 2, 0);
         schedule.sending("b", entry(6, 2, 5));
         assertThat(schedule.takeDue(2)).isEmpty();
     }
 
     @Test
+    void onlyACommitThatCloselyFollowsAnotherWaitsForAPause() {
+        long pause = NoticeSchedule.PAUSE.toNanos();
+        replicate("b", entry(7, 2, 4));
+
+        schedule.applied(5, 2, 0);
+        assertThat(schedule.delayNanos(0)).isZero();
+
+        schedule.applied(6, 2, 1);
+        assertThat(schedule.delayNanos(1)).isEqualTo(pause);
+        assertThat(schedule.delayNanos(1 + pause)).isZero();
+
+        schedule.applied(7, 2, 1 + pause);
+        assertThat(schedule.delayNanos(1 + pause)).isZero();
+    }
+
+    @Test
     void aFailedNoticeIsNotRepeated() {
         replicate("b", entry(5, 2, 4));
-        schedule.applied(5, 2);
+        schedule.applied(5, 2, 0);
         assertThat(schedule.takeDue(2)).containsOnlyKeys("b");
         assertThat(schedule.ended("b", 2)).isFalse();
     }
@@ -79,7 +95,7 @@ final class NoticeScheduleTest {
     @Test
     void aMemberThatHasSteppedDownSendsNone() {
         replicate("b", entry(5, 2, 4));
-        schedule.applied(5, 2);
+        schedule.applied(5, 2, 0);
         assertThat(schedule.takeDue(0)).isEmpty();
         assertThat(schedule.takeDue(3)).isEmpty();
     }
@@ -88,7 +104,7 @@ final class NoticeScheduleTest {
     @Test
     void anotherLeadersCommitIsNotAnnouncedInTheOldTerm() {
         replicate("b", entry(5, 2, 4));
-        assertThat(schedule.applied(5, 3)).isFalse();
+        assertThat(schedule.applied(5, 3, 0)).isFalse();
         assertThat(schedule.takeDue(2)).isEmpty();
     }
 
@@ -126,7 +142,7 @@ final class NoticeScheduleTest {
                 }
             } else if (action < 7 && applied < last) {
                 applied++;
-                woken |= schedule.applied(applied, applied > termStart ? term : term - 1);
+                woken |= schedule.applied(applied, applied > termStart ? term : term - 1, step);
             } else if (action < 10 && woken) {
                 woken = false;
                 for (var due : schedule.takeDue(term).entrySet()) {
