@@ -76,7 +76,7 @@ public record Dialer(Supplier<CheckTls> tls, ProxySettings proxies, AddressFilte
 
     /** Connects to a Unix domain socket, unless addresses are restricted: no address range can allow a file. */
     WebConnection.Streams connectUnix(String path, Deadline deadline) throws IOException {
-        if (!filter.equals(AddressFilter.ALLOW_ALL)) {
+        if (!filter.isUnrestricted()) {
             throw new IOException("dial unix " + path + ": only an agent's own checks can use a Unix socket");
         }
         return Connector.openUnix(path, deadline).streams();

@@ -16,4 +16,9 @@ public interface AddressFilter {
      * @throws IOException with the reason if there are none
      */
     List<InetSocketAddress> allowed(List<InetSocketAddress> addresses) throws IOException;
+
+    /** Returns whether this filter allows everything, including targets that have no IP address. */
+    default boolean isUnrestricted() {
+        return equals(ALLOW_ALL);
+    }
 }

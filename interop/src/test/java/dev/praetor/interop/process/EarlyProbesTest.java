@@ -61,6 +61,18 @@ final class EarlyProbesTest {
         await().untilAsserted(() -> assertThat(check(agent, service)).contains("\"Status\":\"" + status, output));
     }
 
+    /** The agent watches a check's addresses, which must not rule out a target that has none. */
+    @Test
+    void aGrpcCheckDialsItsUnixSocket() {
+        try (TestAgent agent = TestAgent.dev(directory, List.of())) {
+            put(agent, "agent/service/register", """
+                {"Name": "app", "Check": {"GRPC": "unix:missing.sock", "Interval": "1s"}}
+                """);
+
+            await().untilAsserted(() -> assertThat(check(agent, "app")).containsIgnoringCase("no such file"));
+        }
+    }
+
     @Test
     void statusFollowsAProgramThatStartsCrashesAndRestarts() throws IOException {
         String telemetry = "-hcl=telemetry { prometheus_retention_time = \"1h\", disable_hostname = true }";

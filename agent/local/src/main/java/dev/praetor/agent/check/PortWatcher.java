@@ -92,6 +92,11 @@ final class PortWatcher implements AutoCloseable {
             return addresses;
         }
 
+        @Override
+        public boolean isUnrestricted() {
+            return true;
+        }
+
         /** Watches the local addresses that the probe dialed, if any. May block. */
         void afterProbe(Observer observer) {
             List<InetSocketAddress> addresses = dialed.getAndSet(null);
