@@ -81,7 +81,7 @@ abstract class LockSituationsContract extends SecuredAgentContract {
     /**
      * All holders run at once, because several situations take a session's TTL. They share one restore.
      *
-     * <p>The order of events stands in for timing. A loss that must be noticed at once comes before the end of a 15-second
+     * <p>The order of events replaces timed assertions. A loss that must be noticed at once comes before the end of a 15-second
      * wait that began later. Tests with a manual clock, such as {@code LockOutageTest}, check the exact deadlines.
      */
     @TestFactory
