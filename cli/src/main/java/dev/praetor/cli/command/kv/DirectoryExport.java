@@ -55,7 +55,7 @@ public final class DirectoryExport {
                 throw new ClientException(KeyFiles.show(directory + "/" + name) + ": " + FileErrors.reason(e));
             }
             if (reason != null) {
-                skipped.add("Key " + GoQuote.quote(stored.prefix() + name) + " cannot be a file: " + reason + ".");
+                skipped.add("Key " + GoQuote.quote(stored.prefix() + name) + FixedReasons.NOT_A_FILE + reason + ".");
             }
         }
         return new Result(stored.entries().size() - skipped.size(), skipped);

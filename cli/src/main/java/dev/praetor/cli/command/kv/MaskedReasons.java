@@ -7,7 +7,6 @@ import dev.praetor.cli.client.OptionalRequest;
 import dev.praetor.cli.client.Target;
 import dev.praetor.model.candidate.Candidate;
 import dev.praetor.model.kv.DirEntryCodec;
-import dev.praetor.model.report.ConfigReport;
 import dev.praetor.model.report.InstanceReport;
 import dev.praetor.model.wire.Codecs;
 import java.time.Duration;
@@ -49,27 +48,22 @@ final class MaskedReasons {
         this.changes = changes;
     }
 
-    /** Leaves the fixed phrases of {@link ConfigReport} alone, although their words may occur in a value. */
+    /** Leaves only the {@link FixedReasons} if the values cannot be read. */
     String of(InstanceReport report) {
-        if (report.reason().isEmpty() || report.isStopped()) {
-            return report.reason();
+        String fixed = ValueMask.maskAll(report.reason());
+        if (fixed.equals(report.reason())) {
+            return fixed;
         }
-        String fixed = report.namesUnreadKeys() ? ConfigReport.NOT_READ : "";
-        return fixed + mask(report, report.reason().substring(fixed.length()));
-    }
-
-    /** Masks the whole text if the values cannot be read. */
-    private String mask(InstanceReport report, String text) {
         String foreign = report.isOnCandidate() && !report.candidate().equals(ownCandidate) ? report.candidate() : "";
         if (!foreign.isEmpty() && report.pending()) {
             // The history has no candidates.
-            return ValueMask.MASK;
+            return fixed;
         }
         Version version =
                 new Version(report.prefix(), report.pending() ? Long.toUnsignedString(report.index()) : "", foreign);
         return masks.computeIfAbsent(version, _ -> OptionalRequest.send(READ_TIMEOUT, () -> read(version, report)))
-                .map(mask -> mask.apply(text))
-                .orElse(ValueMask.MASK);
+                .map(mask -> mask.apply(report.reason(), report.prefix()))
+                .orElse(fixed);
     }
 
     private Optional<ValueMask> read(Version version, InstanceReport report) throws ClientException {

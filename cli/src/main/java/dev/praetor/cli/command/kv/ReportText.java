@@ -3,10 +3,12 @@ package dev.praetor.cli.command.kv;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.cli.format.Table;
 import dev.praetor.model.candidate.Candidate;
+import dev.praetor.model.report.ConfigReport;
 import dev.praetor.model.report.InstanceReport;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Formats config reports. Names and reasons are user text, so each stays on one printable line. */
 final class ReportText {
@@ -45,6 +47,21 @@ final class ReportText {
 
     private static String status(InstanceReport report) {
         return report.status() + (report.isOnCandidate() ? " (candidate)" : "");
+    }
+
+    /**
+     * Returns the warnings for the reports that name unread keys.
+     *
+     * @param format takes the service and the keys
+     */
+    static List<String> unread(
+            Stream<InstanceReport> reports, String format, Function<InstanceReport, String> reasons) {
+        return reports.filter(InstanceReport::namesUnreadKeys)
+                .map(report -> format.formatted(
+                        GoQuote.quote(report.serviceName()),
+                        printable(reasons.apply(report).substring(ConfigReport.NOT_READ.length()))))
+                .distinct()
+                .toList();
     }
 
     static String name(Candidate candidate) {

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -168,6 +169,13 @@ record SyncWait(
     private Rollout.@Nullable Failure judge(Rollout rollout) throws ClientException {
         await(rollout, output.progress(rollout));
         output.instances(rollout.verdicts(), reasons);
+        if (candidate.isEmpty()) {
+            ReportText.unread(
+                            rollout.verdicts().stream().map(Verdict::report).filter(Objects::nonNull),
+                            "an instance of service %s did not read these keys: %s",
+                            reasons)
+                    .forEach(output::warn);
+        }
         if (rollout.failure() == null && rollout.verdicts().stream().allMatch(Verdict::isStopped)) {
             output.warn(
                     "No healthy instance follows the keys, so nothing shows that they work. Use -min-instances to make"

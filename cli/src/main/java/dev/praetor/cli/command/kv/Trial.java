@@ -1,7 +1,6 @@
 package dev.praetor.cli.command.kv;
 
 import dev.praetor.base.go.GoDuration;
-import dev.praetor.base.go.GoQuote;
 import dev.praetor.model.candidate.CancelReason;
 import dev.praetor.model.candidate.Candidate;
 import dev.praetor.model.report.ConfigReport;
@@ -201,13 +200,10 @@ final class Trial implements Judgment {
 
     /** Returns warnings that name the changed keys that canaries have ignored. */
     List<String> unread(Function<InstanceReport, String> reasons) {
-        return latest.stream()
-                .filter(selected.and(hasSeen).and(InstanceReport::namesUnreadKeys))
-                .map(report -> "a canary of service " + GoQuote.quote(report.serviceName())
-                        + " did not read these keys, so it has not tried them: "
-                        + ReportText.printable(reasons.apply(report).substring(ConfigReport.NOT_READ.length())))
-                .distinct()
-                .toList();
+        return ReportText.unread(
+                latest.stream().filter(selected.and(hasSeen)),
+                "a canary of service %s did not read these keys, so it has not tried them: %s",
+                reasons);
     }
 
     List<Verdict> verdicts() {

@@ -7,16 +7,18 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
  * Removes stored values from an instance's reason, which may be an exception's message. It does not guess which values
- * are secret: every word that occurs in one is masked, unless it is the name of a key or setting. Pure; not thread-safe.
+ * are secret: every word that occurs in one is masked, unless it is the name of a key or setting, or part of
+ * one of the {@link FixedReasons}. Pure; not thread-safe.
  */
 final class ValueMask {
 
-    static final String MASK = "***";
+    private static final String MASK = "***";
 
     private static final Pattern ANY_WORD = Pattern.compile("[^\\s\"'`]++");
 
@@ -33,6 +35,10 @@ final class ValueMask {
     private static final Pattern SHORT =
             Pattern.compile("(?m)(?:^|[:=>])[ \\t\"']*+([^\\s\"',;<{}]{2,3}+)[ \\t\"']*+(?=$|[,;<}])");
 
+    /** The end of a mirror's reason for a failed command. */
+    private static final Pattern LOCATION = Pattern.compile(" at (.+?)(?::[0-9]+)?");
+
+    private final Set<String> keys = new HashSet<>();
     private final Set<String> shortValues = new HashSet<>();
     private final List<String> values = new ArrayList<>();
     private final Set<String> names = new HashSet<>();
@@ -43,6 +49,7 @@ final class ValueMask {
         values.add(text);
         SHORT.matcher(text).results().forEach(found -> shortValues.add(found.group(1)));
         known.clear();
+        keys.add(key);
         addName(key);
         SETTING.matcher(text).results().forEach(name -> addName(name.group(name.start(1) < 0 ? 2 : 1)));
     }
@@ -52,8 +59,32 @@ final class ValueMask {
         PART.matcher(name).results().forEach(part -> names.add(part.group()));
     }
 
-    String apply(String reason) {
-        return ANY_WORD.matcher(reason).replaceAll(word -> Matcher.quoteReplacement(maskWord(word.group())));
+    /** @param prefix the one that the instance follows */
+    String apply(String reason, String prefix) {
+        return betweenPhrases(reason, text -> isLocation(text, prefix) ? text : maskWords(text));
+    }
+
+    /** Masks all but the fixed phrases, for an instance whose values are unknown. */
+    static String maskAll(String reason) {
+        return betweenPhrases(reason, text -> text.isBlank() ? text : (text.startsWith(" ") ? " " : "") + MASK);
+    }
+
+    private static String betweenPhrases(String reason, UnaryOperator<String> mask) {
+        StringBuilder masked = new StringBuilder();
+        int end = 0;
+        for (Matcher phrase = FixedReasons.PHRASE.matcher(reason); phrase.find(); end = phrase.end()) {
+            masked.append(mask.apply(reason.substring(end, phrase.start()))).append(phrase.group());
+        }
+        return masked.append(mask.apply(reason.substring(end))).toString();
+    }
+
+    private boolean isLocation(String text, String prefix) {
+        Matcher location = LOCATION.matcher(text);
+        return location.matches() && keys.contains(prefix + location.group(1));
+    }
+
+    private String maskWords(String text) {
+        return ANY_WORD.matcher(text).replaceAll(word -> Matcher.quoteReplacement(maskWord(word.group())));
     }
 
     private String maskWord(String word) {

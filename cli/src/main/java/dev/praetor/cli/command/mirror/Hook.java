@@ -2,10 +2,12 @@ package dev.praetor.cli.command.mirror;
 
 import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.go.GoExec;
+import dev.praetor.cli.command.kv.FixedReasons;
 import dev.praetor.cli.process.CommandProcess;
 import dev.praetor.cli.terminal.Terminal;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -36,30 +38,33 @@ record Hook(String flag, String script, Duration timeout, Terminal terminal) {
         return !script.isBlank();
     }
 
-    /** Runs the command, if there is one. A timeout, the guard or an interrupt kills it with its descendants. */
-    void run(Map<String, String> environment, Guard guard) throws RejectedException, InterruptedException {
+    /** Runs a check, if there is one. A timeout, the guard or an interrupt kills it with its descendants. */
+    void check(Notes notes, Guard guard) throws RejectedException, InterruptedException {
         if (isSet()) {
-            requireSuccess(execute(environment, guard));
+            requireSuccess(execute(Map.of("PRAETOR_STAGED", notes.version().toString()), notes, guard), notes);
         }
     }
 
     /** Runs a reload, and returns false if it says that the program is not running. */
-    boolean runUnlessStopped(Guard guard) throws RejectedException, InterruptedException {
-        int code = execute(Map.of(), guard);
+    boolean runUnlessStopped(Notes notes, Guard guard) throws RejectedException, InterruptedException {
+        int code = execute(Map.of(), notes, guard);
         if (code == NOT_RUNNING) {
             return false;
         }
-        requireSuccess(code);
+        requireSuccess(code, notes);
         return true;
     }
 
-    private void requireSuccess(int code) throws RejectedException {
+    private void requireSuccess(int code, Notes notes) throws RejectedException {
         if (code != 0) {
-            throw failure("failed with exit code " + code);
+            throw failure("failed with exit code " + code + notes.location());
         }
     }
 
-    private int execute(Map<String, String> environment, Guard guard) throws RejectedException, InterruptedException {
+    private int execute(Map<String, String> variables, Notes notes, Guard guard)
+            throws RejectedException, InterruptedException {
+        Map<String, String> environment = new HashMap<>(variables);
+        environment.put(Notes.VARIABLE, notes.path().toString());
         // SHELL is ignored, because systemd sets it to a service account's shell, which is usually nologin.
         List<String> command = GoExec.shell(Map.of(), script);
         try (CommandProcess process =
@@ -85,10 +90,13 @@ record Hook(String flag, String script, Duration timeout, Terminal terminal) {
         }
     }
 
-    /** Names only the program, because its arguments and variables may include a password. */
+    /**
+     * Names only the program, because its arguments and variables may include a password. {@link FixedReasons} must match
+     * the wording.
+     */
     private RejectedException failure(String problem) {
         String program = script.strip().split("\\s", 2)[0];
         return new RejectedException(
-                flag + (program.matches("[\\w./-]{1,200}") ? " (" + program + ") " : " ") + problem);
+                flag + (program.matches(FixedReasons.PROGRAM) ? " (" + program + ") " : " ") + problem);
     }
 }

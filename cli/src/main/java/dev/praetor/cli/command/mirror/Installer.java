@@ -2,12 +2,16 @@ package dev.praetor.cli.command.mirror;
 
 import dev.praetor.base.go.FileErrors;
 import dev.praetor.base.go.GoQuote;
+import dev.praetor.cli.command.kv.FixedReasons;
 import dev.praetor.cli.command.kv.KeyFiles;
 import dev.praetor.cli.command.kv.StoredKeys;
 import dev.praetor.cli.command.mirror.Result.Status;
+import dev.praetor.model.kv.DirEntry;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Checks a version, switches to it and reloads the program, or returns to the good version. Not thread-safe. */
 final class Installer {
@@ -28,12 +32,16 @@ final class Installer {
         }
     }
 
+    /** The changed keys that the last successful check has not read. They outlast the offer of a candidate that is stored. */
+    private record Unread(Path version, List<String> keys) {}
+
     private final Versions versions;
     private final Hook check;
     private final Hook reload;
     private final MirrorLog log;
 
     private Offer offer = new Offer("", false);
+    private @Nullable Unread unread;
     /** The outcome of the last attempt to give the program the current version. */
     private Result program = Result.APPLIED;
     /** Each run with {@code -reload} tries a refused version once, because the cause may have been on the machine. */
@@ -89,7 +97,7 @@ final class Installer {
 
     /** Whether the program should be on the good version, but may not be. */
     boolean needsRestore() {
-        return program.status() != Status.APPLIED;
+        return !program.isApplied();
     }
 
     void deleteOldVersions() {
@@ -115,7 +123,7 @@ final class Installer {
             }
             // On a full disk, the return to the good version may need this space.
             deleteOldVersions();
-            reason = "cannot write the files: " + FileErrors.reason(e);
+            reason = FixedReasons.CANNOT_WRITE + FileErrors.reason(e);
         }
         returnToGood();
         return Result.rejected(reason);
@@ -130,7 +138,7 @@ final class Installer {
         Path version = versions.current();
         boolean wasInPlace = offer.result.isInPlace();
         if (wasInPlace && version != null && (!offer.hadAllFiles || versions.hasAllFiles(keys))) {
-            return install(version, guard);
+            return install(version, keys, guard);
         }
         if (wasInPlace) {
             log.error("Files are missing. Writing them again");
@@ -139,12 +147,15 @@ final class Installer {
         version = versions.find(keys);
         if (version == null) {
             version = versions.stage(keys);
-            check.run(Map.of("PRAETOR_STAGED", version.toString()), guard);
+            Notes notes = new Notes(version, keys.entries());
+            check.check(notes, guard);
+            Path good = versions.good();
+            unread = good == null ? null : new Unread(version, notes.unreadChanges(good));
         }
         if (!offer.isCandidate && (wasInPlace || !versions.hasGood())) {
             versions.replaceGood(version);
         }
-        Result result = install(version, guard);
+        Result result = install(version, keys, guard);
         offer.hadAllFiles = result.isInPlace() && versions.hasAllFiles(keys);
         return result;
     }
@@ -152,14 +163,13 @@ final class Installer {
     private void requireUsable(StoredKeys keys) throws IOException, RejectedException {
         String prefix = GoQuote.quote(keys.prefix());
         if (keys.isIncomplete()) {
-            throw new RejectedException(
-                    "ACLs hide keys under " + prefix + ". Use a token with key:read on all of them.");
+            throw new RejectedException(FixedReasons.HIDDEN_KEYS + prefix + FixedReasons.HIDDEN_KEYS_ADVICE);
         }
         if (keys.entries().keySet().stream().allMatch(KeyFiles::isFolder)) {
-            throw new RejectedException("there are no keys under " + prefix);
+            throw new RejectedException(FixedReasons.NO_KEYS + prefix);
         }
         if (offer.isCandidate && !versions.hasGood()) {
-            throw new RejectedException("there is no stored version to return to. Sync the first one without -canary.");
+            throw new RejectedException(FixedReasons.NO_STORED_VERSION);
         }
         String refusal = versions.refusal(offer.id);
         if (refusal != null && (!mayRetryRefused || (awaitsProgram && versions.needsReload()))) {
@@ -167,11 +177,15 @@ final class Installer {
         }
     }
 
-    private Result install(Path version, Hook.Guard guard) throws IOException, RejectedException, InterruptedException {
-        activate(version, guard);
-        Result result = program;
+    private Result install(Path version, StoredKeys keys, Hook.Guard guard)
+            throws IOException, RejectedException, InterruptedException {
+        activate(version, keys.entries(), guard);
+        Result result =
+                program.isApplied() && unread != null && unread.version().equals(version)
+                        ? Result.applied(unread.keys())
+                        : program;
         if (offer.isCandidate) {
-            if (result.status() == Status.APPLIED) {
+            if (result.isApplied()) {
                 return result;
             }
             offer.isDecided = true;
@@ -218,7 +232,7 @@ final class Installer {
                 if (!good.equals(versions.current())) {
                     log.info("Returning to the last good version");
                 }
-                activate(good, Hook.Guard.NONE);
+                activate(good, Map.of(), Hook.Guard.NONE);
                 versions.markGood(good);
             } while (program.status() == Status.NOT_RELOADED && versions.revertGood());
             if (program.status() == Status.NOT_RELOADED) {
@@ -231,11 +245,14 @@ final class Installer {
     }
 
     /** A run without {@code -reload}, as in a boot script, leaves the reload to the next run that has the flag. */
-    private void activate(Path version, Hook.Guard guard) throws IOException, InterruptedException {
+    private void activate(Path version, Map<String, DirEntry> files, Hook.Guard guard)
+            throws IOException, InterruptedException {
         versions.switchTo(version);
         try {
             if (reload.isSet() && versions.needsReload()) {
-                if (!reload.runUnlessStopped(guard)) {
+                Notes notes = new Notes(version, files);
+                notes.clear();
+                if (!reload.runUnlessStopped(notes, guard)) {
                     program = Result.NOT_RUNNING;
                     return;
                 }
@@ -253,7 +270,8 @@ final class Installer {
         switch (result.status()) {
             case APPLIED ->
                 log.info("Applied " + version + " ("
-                        + KeyFiles.count(keys.entries().size(), "key") + ")");
+                        + KeyFiles.count(keys.entries().size(), "key") + ")"
+                        + (result.reason().isEmpty() ? "" : "; " + result.reason()));
             case NOT_RUNNING ->
                 log.info((candidate.isEmpty() ? "Installed " : "Checked ") + version + ", but " + result.reason());
             case NOT_RELOADED -> log.error("The files of " + version + " are in place, but " + result.reason());

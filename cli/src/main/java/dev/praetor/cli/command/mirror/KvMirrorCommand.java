@@ -9,6 +9,7 @@ import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ConsulClient;
 import dev.praetor.cli.command.Command;
 import dev.praetor.cli.command.ScopedRequests;
+import dev.praetor.cli.command.kv.FixedReasons;
 import dev.praetor.cli.command.kv.KeyFiles;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
@@ -124,7 +125,7 @@ public final class KvMirrorCommand implements Command {
                 code = terminal.fail("Error! The mirror failed: " + e.getCause());
             }
         }
-        mirror.restore("the mirror stopped");
+        mirror.restore(FixedReasons.STOPPED);
         if (!once.get()) {
             mirror.withdraw();
         }

@@ -1,10 +1,10 @@
 package dev.praetor.cli.command.mirror;
 
-import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.time.Backoff;
 import dev.praetor.base.time.QueryPacing;
 import dev.praetor.cli.client.AclFiltering;
 import dev.praetor.cli.client.ClientException;
+import dev.praetor.cli.command.kv.FixedReasons;
 import dev.praetor.cli.command.mirror.MirrorClient.Read;
 import dev.praetor.cli.command.mirror.MirrorClient.Revision;
 import dev.praetor.model.candidate.Candidate;
@@ -28,9 +28,6 @@ final class Mirror {
 
     /** Longer than the servers block a canary's query, because slow commands may have used up the allowed silence. */
     private static final Duration MIN_CANARY_TIMEOUT = Duration.ofSeconds(5);
-
-    private static final String SILENCE =
-            "the mirror could not read the keys for " + GoDuration.format(Candidate.MAX_SILENCE);
 
     private static final long SMALL_HEAP_BYTES = 32 << 20;
 
@@ -58,7 +55,7 @@ final class Mirror {
 
     /** Installs the stored version, and returns whether its files are in place. */
     boolean once() throws InterruptedException {
-        restore("the mirror restarted");
+        restore(FixedReasons.RESTARTED);
         try {
             return apply(client.readStored()).isInPlace();
         } catch (ClientException e) {
@@ -70,7 +67,7 @@ final class Mirror {
     /** Follows the keys until the thread is interrupted. */
     void follow() throws InterruptedException {
         installer.awaitProgramBeforeRetry();
-        restore("the mirror restarted");
+        restore(FixedReasons.RESTARTED);
         while (true) {
             try {
                 Thread.sleep(poll());
@@ -141,7 +138,7 @@ final class Mirror {
         Revision revision = read.revision();
         Hook.Guard guard = revision.candidate().isEmpty() ? Hook.Guard.NONE : () -> requireActive(revision.candidate());
         Result result = installer.offer(read.keys(), revision.candidate(), guard);
-        liveCandidate = result.equals(Result.APPLIED) && !revision.candidate().isEmpty() ? revision : null;
+        liveCandidate = result.isApplied() && !revision.candidate().isEmpty() ? revision : null;
         justRestored = false;
         report(revision, result);
         installer.deleteOldVersions();
@@ -150,7 +147,7 @@ final class Mirror {
     }
 
     private void planRetry(Revision revision, Result result) {
-        if (result.equals(Result.APPLIED) && reportError.isEmpty()) {
+        if (result.isApplied() && reportError.isEmpty()) {
             failedRounds = 0;
             wait = WAIT.max();
         } else {
@@ -166,12 +163,12 @@ final class Mirror {
         try {
             Read read = client.await(0, Duration.ZERO, MIN_CANARY_TIMEOUT);
             if (!read.revision().candidate().equals(candidate)) {
-                throw new RejectedException("the candidate ended while -check or -reload was running");
+                throw new RejectedException(FixedReasons.CANDIDATE_ENDED);
             }
             respondedNanos = System.nanoTime();
         } catch (ClientException e) {
             if (silenceLeftNanos() == 0) {
-                throw new RejectedException(SILENCE);
+                throw new RejectedException(FixedReasons.CUT_OFF);
             }
         }
     }
@@ -182,7 +179,7 @@ final class Mirror {
         boolean isRetryDue =
                 System.nanoTime() - attemptedNanos >= WAIT.exact(failedRounds).toNanos();
         if ((liveCandidate != null && silenceLeftNanos() == 0) || (installer.needsRestore() && isRetryDue)) {
-            restore(SILENCE);
+            restore(FixedReasons.CUT_OFF);
             failedRounds++;
         }
         Duration delay = pacing.failed(ThreadLocalRandom.current());

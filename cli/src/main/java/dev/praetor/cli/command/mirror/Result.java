@@ -1,6 +1,7 @@
 package dev.praetor.cli.command.mirror;
 
 import dev.praetor.model.report.ConfigReport;
+import java.util.List;
 
 /** What became of a version. */
 record Result(Status status, String reason) {
@@ -17,8 +18,18 @@ record Result(Status status, String reason) {
     static final Result APPLIED = new Result(Status.APPLIED, "");
     static final Result NOT_RUNNING = new Result(Status.NOT_RUNNING, ConfigReport.NOT_RUNNING);
 
+    static Result applied(List<String> unreadKeys) {
+        return unreadKeys.isEmpty()
+                ? APPLIED
+                : new Result(Status.APPLIED, ConfigReport.NOT_READ + String.join(", ", unreadKeys));
+    }
+
     static Result rejected(String reason) {
         return new Result(Status.REJECTED, reason);
+    }
+
+    boolean isApplied() {
+        return status == Status.APPLIED;
     }
 
     boolean isInPlace() {

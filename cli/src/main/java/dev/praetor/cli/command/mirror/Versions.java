@@ -7,6 +7,7 @@ import dev.praetor.base.file.DurableFile;
 import dev.praetor.base.file.FileModes;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.command.kv.DirectoryExport;
+import dev.praetor.cli.command.kv.FixedReasons;
 import dev.praetor.cli.command.kv.KeyFiles;
 import dev.praetor.cli.command.kv.StoredKeys;
 import dev.praetor.model.kv.DirEntry;
@@ -125,7 +126,7 @@ final class Versions implements Closeable {
             List<String> skipped =
                     DirectoryExport.write(keys, version.toString()).skipped();
             if (!skipped.isEmpty()) {
-                throw new RejectedException(skipped.getFirst() + " Rename or delete it.");
+                throw new RejectedException(skipped.getFirst() + FixedReasons.NOT_A_FILE_ADVICE);
             }
         } catch (ClientException e) {
             throw new IOException(e.getMessage(), e);

@@ -27,6 +27,33 @@ final class ValueMaskTest {
         ValueMask mask = new ValueMask();
         mask.add("shop/app", Bytes.of(value));
 
-        assertThat(mask.apply(reason)).isEqualTo(expected);
+        assertThat(mask.apply(reason, "shop/")).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        -check (grep) failed with exit code 127                       | =                                                | =
+        -reload (/opt/praetor/pgbouncer) timed out after 30s          | =                                                | =
+        -check failed with exit code 1 at app.cfg:1024                | =                                                | -check failed with exit code 1 ***
+        -check failed with exit code 1 at hunter2:1024                | -check failed with exit code 1 at ***:***        | -check failed with exit code 1 ***
+        -check failed with exit code 1024                             | -*** *** with exit code ***                      | ***
+        -check could not start: hunter2                               | -check could not start: ***                      | -check could not start: ***
+        -check (cat hunter2) failed with exit code 1                  | -*** (cat ***) *** with exit code 1              | ***
+        the mirror stopped                                            | =                                                | =
+        mirror check failed                                           | *** *** ***                                      | ***
+        not read: shop/app.cfg, hunter2                               | not read: shop/app.cfg, ***                      | not read: ***
+        shop/app.cfg: a listener failed; see the application's log    | =                                                | ***: a listener failed; see the application's log
+        """)
+    void sparesOnlyWholeFixedPhrases(String reason, String expected, String ifValuesAreUnknown) {
+        ValueMask mask = new ValueMask();
+        mask.add("shop/app.cfg", Bytes.of("""
+            # app.cfg, which the mirror reloads: /opt/praetor/pgbouncer grep
+            server hunter2 check maxconn 1024 failed stopped listener
+            timeout: 30s
+            status: 127
+            """));
+
+        assertThat(mask.apply(reason, "shop/")).isEqualTo(expected.equals("=") ? reason : expected);
+        assertThat(ValueMask.maskAll(reason)).isEqualTo(ifValuesAreUnknown.equals("=") ? reason : ifValuesAreUnknown);
     }
 }

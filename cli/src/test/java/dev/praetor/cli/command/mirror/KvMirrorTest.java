@@ -91,6 +91,38 @@ class KvMirrorTest {
         assertThat(other).hasContent("mine");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        -check  | error conf:2                            | ' at conf:2'
+        -reload | error conf:2                            | ' at conf:2'
+        -check  | error secret:1;secret;error conf        | ' at conf'
+        -check  | error conf:5432                         | ' at conf'
+        -check  | error conf:2 secret;error ../conf:1     | ''
+        """)
+    void reportsTheFileAndLineOfAnErrorButNoValue(String flag, String notes, String location) {
+        put("conf", "secret\n5432");
+        follow("-check=", flag + "=echo '" + notes + "' | tr ';' '\\n' >>\"$PRAETOR_NOTES\"; exit 1");
+
+        String reason = flag + " (echo) failed with exit code 1" + location;
+        assertThat(awaitReport("rejected")).contains("\"" + reason + "\"");
+    }
+
+    @Test
+    void reportsTheChangedKeysThatTheProgramDidNotRead() {
+        put("same", "x");
+        follow("-check=printf 'unread %s\\n' same 'new file' secret >>\"$PRAETOR_NOTES\"");
+        assertThat(awaitReport("applied")).doesNotContain("not read");
+
+        put("new%20file", "secret");
+        assertThat(awaitReport("applied")).contains("\"not read: " + name + "/new file\"");
+        put("conf", "two");
+        assertThat(awaitReport("applied")).doesNotContain("not read");
+        put("same", "y");
+        assertThat(awaitReport("applied")).contains("\"not read: " + name + "/same\"");
+        await().untilAsserted(() ->
+                assertThat(mirror.directory().resolve(".praetor")).isDirectoryNotContaining("glob:**.notes"));
+    }
+
     @Test
     void restartRunsCommandsOnlyIfTheFilesDiffer() throws IOException {
         put("sub/$(exit%209)", "`exit 9`");
