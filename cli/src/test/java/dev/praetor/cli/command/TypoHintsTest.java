@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -171,6 +172,16 @@ class TypoHintsTest {
             Run anonymous = run(token, "kv export config/");
             assertThat(anonymous.code()).isEqualTo(2);
             assertThat(anonymous.out()).isEqualTo("[]\n");
+        }
+    }
+
+    @Test
+    void aDashIsNotTakenForTheNameOfAnOutputDirectory() {
+        for (String command : List.of("kv export -dir=- config/", "kv mirror -once config/ -")) {
+            Run dash = run("root", command);
+            assertThat(dash.code()).isEqualTo(1);
+            assertThat(dash.error()).contains("cannot be standard output");
+            assertThat(Path.of("-")).doesNotExist();
         }
     }
 

@@ -44,7 +44,8 @@ public final class KeyringSetup {
             keys.create(key);
             return keyring;
         }
-        Keyring keyring = load(keys);
+        Keyring keyring =
+                load(keys, "copy the file from another agent, or delete it and set encrypt to the current gossip key");
         if (!encrypt.isEmpty() && !keyring.keys().contains(decode(encrypt))) {
             log.atWarn()
                     .addKeyValue("keyring", pool)
@@ -66,7 +67,7 @@ public final class KeyringSetup {
     public static @Nullable Keyring withCopy(Path copy, String encrypt, @Nullable Path file, String pool, Logger log)
             throws IOException, KeyringException {
         if (file != null && Files.exists(file)) {
-            return load(new KeyringFile(file));
+            return load(new KeyringFile(file), "delete the file and start again, and the agent restores its keys");
         }
         Keyring keyring;
         try {
@@ -83,12 +84,11 @@ public final class KeyringSetup {
     }
 
     /** A damaged file is not rebuilt from the configured key, which may have been rotated out long ago. */
-    private static Keyring load(KeyringFile keys) throws IOException, KeyringException {
+    private static Keyring load(KeyringFile keys, String remedy) throws IOException, KeyringException {
         try {
             return keys.load();
         } catch (KeyringException damaged) {
-            throw new KeyringException(damaged.getMessage() + "; copy the file from another agent, or delete it and set"
-                    + " encrypt to the current gossip key");
+            throw new KeyringException(damaged.getMessage() + "; " + remedy);
         }
     }
 

@@ -18,6 +18,7 @@ import java.io.InputStream;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +35,7 @@ import org.awaitility.core.ThrowingRunnable;
  */
 public record Doctor(Map<String, String> environment) {
     private static final Pattern COMMAND = Pattern.compile(": praetor (.+?)(?=\\. |;|$)");
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\b(?:[A-Z]{4,6}|DATA_DIR)\\b");
 
     public ExternalProgram.Result run(String... arguments) {
         ByteArrayOutputStream output = new ByteArrayOutputStream();
@@ -41,6 +43,36 @@ public record Doctor(Map<String, String> environment) {
         int status = CommandLine.run(
                 List.of(arguments), new Terminal(InputStream.nullInputStream(), stream, stream, environment));
         return new ExternalProgram.Result(List.of(arguments), status, output.toString(UTF_8));
+    }
+
+    /**
+     * Runs a command as an error or a log line prints it.
+     *
+     * @param start the command's first words, because a message may suggest several commands
+     * @param values replace placeholders such as {@code FILE}, in order
+     */
+    ExternalProgram.Result follow(String message, String start, Object... values) {
+        Matcher printed = Pattern.compile("(?m)praetor (" + Pattern.quote(start) + ".*?)(?=[\"`\\\\;)]|\\. |\\.?$)")
+                .matcher(message);
+        assertThat(printed.find()).as("%s in %s", start, message).isTrue();
+        String command = printed.group(1);
+        for (Object value : values) {
+            command = fill(command, value);
+        }
+        return run(command.split(" "));
+    }
+
+    private static String fill(String command, Object value) {
+        return PLACEHOLDER.matcher(command).replaceFirst(Matcher.quoteReplacement(value.toString()));
+    }
+
+    /** Repeats a command that has only printed its plan, with the flag that it asks for, and returns its output. */
+    String confirm(ExternalProgram.Result plan) {
+        assertThat(plan.assertSuccess()).contains("run this command again with -yes");
+        List<String> command = new ArrayList<>(plan.command());
+        command.add(
+                (int) command.stream().takeWhile(word -> word.matches("\\w+")).count(), "-yes");
+        return run(command.toArray(String[]::new)).assertSuccess();
     }
 
     /** Repeats a command that prepares a scenario until it succeeds, and returns its output. */
@@ -117,9 +149,13 @@ public record Doctor(Map<String, String> environment) {
 
         /** Like {@link #run}, for a command with a placeholder such as {@code FILE}. */
         public String runWith(Object value) {
-            commands.push(commands.remove()
-                    .replaceFirst("\\b(?:[A-Z]{4,6}|DATA_DIR)\\b", Matcher.quoteReplacement(value.toString())));
+            commands.push(fill(commands.remove(), value));
             return run();
+        }
+
+        /** Like {@link #runWith}, for a command that prints a plan and asks for {@code -yes}. */
+        String confirmWith(Object value) {
+            return doctor.confirm(doctor.run(fill(commands.remove(), value).split(" ")));
         }
 
         /** Waits until the problem is gone. A leader must be known, because its loss would only hide the problem. */

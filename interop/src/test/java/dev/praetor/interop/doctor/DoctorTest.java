@@ -47,7 +47,7 @@ final class DoctorTest {
     @Cures({
         Problem.NO_GRPC_PORT, Problem.GRPC_CLOSED_TO_PEERS, Problem.DNS_WITHOUT_TOKEN, Problem.TOO_FEW_SERVERS,
         Problem.MEMBERSHIP_NOT_STORED, Problem.GOSSIP_ISOLATED, Problem.VOTERS_DOWN, Problem.SERVER_NOT_REVOKED,
-        Problem.QUORUM_LOST, Problem.DNS_USES_LAST_RESULTS
+        Problem.QUORUM_LOST, Problem.DNS_USES_LAST_RESULTS, Problem.REPAIR_REQUESTED
     })
     void clusterFromInit() throws Exception {
         Node s1 = node("s1");
@@ -60,6 +60,7 @@ final class DoctorTest {
         Fix dns = doctor.finds(Problem.DNS_WITHOUT_TOKEN, "setup dns");
         dns.run();
         dns.clears();
+        ownDnsToken(doctor);
 
         s2.join(s1, doctor.finds(Problem.TOO_FEW_SERVERS, "join-token").run()).start();
         Fix servers = doctor.finds(Problem.TOO_FEW_SERVERS, "join-token");
@@ -86,6 +87,8 @@ final class DoctorTest {
         s3.start();
         voters.clears();
 
+        twoRepairsAtOnce(s1, s2, s3);
+
         remove(s3, "s3", doctor);
         Fix departed = doctor.finds(Problem.SERVER_NOT_REVOKED, "force-leave -prune s3");
         departed.run();
@@ -111,6 +114,39 @@ final class DoctorTest {
         }
 
         withoutServers(s1, c1);
+    }
+
+    /** An agent's own token takes precedence, so {@code setup dns} would change nothing. */
+    private static void ownDnsToken(Doctor doctor) {
+        doctor.prepare("acl", "set-agent-token", "dns", UUID.randomUUID().toString());
+        Fix blind = doctor.finds(Problem.DNS_WITHOUT_TOKEN, "Replace this agent's DNS token");
+        String secret = UUID.randomUUID().toString();
+        doctor.prepare("acl", "token", "create", "-templated-policy=builtin/dns", "-secret=" + secret);
+        blind.runWith(secret);
+        blind.clears();
+    }
+
+    private static void twoRepairsAtOnce(Node healthy, Node first, Node second) throws Exception {
+        Doctor doctor = healthy.doctor();
+        doctor.prepare("kv", "put", "before-repairs", "kept");
+        for (Node server : List.of(first, second)) {
+            server.close();
+        }
+        for (Node server : List.of(first, second)) {
+            doctor.prepare(
+                    "operator", "raft", "repair", "-yes", server.file("data").toString());
+            server.start();
+        }
+        eventually(() -> assertThat(doctor.run("status").output())
+                .contains("s2 does not vote", "s3 does not vote", "quorum is lost", "raft repair -keep-data")
+                .doesNotContain("raft recover"));
+        Fix requested = doctor.finds(Problem.REPAIR_REQUESTED, "Stop s2");
+        first.close();
+        assertThat(requested.confirmWith(first.file("data"))).contains("Cancel the requested repair");
+        first.start();
+        requested.clears();
+        assertThat(doctor.prepare("kv", "get", "before-repairs")).isEqualTo("kept");
+        eventually(() -> assertThat(second.file("data/consensus/repair")).doesNotExist());
     }
 
     /** A client agent authorizes the request from its ACL cache. */

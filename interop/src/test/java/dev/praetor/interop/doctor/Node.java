@@ -1,6 +1,8 @@
 package dev.praetor.interop.doctor;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.agent.Agent;
 import dev.praetor.agent.HostContext;
@@ -25,6 +27,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,6 +36,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -125,6 +129,19 @@ final class Node implements AutoCloseable {
         return useToken(server.token);
     }
 
+    /** Joins as another server. */
+    Node joinAsServer(Node server) throws IOException {
+        return join(server, server.doctor().prepare("join-token", "create", "-server"));
+    }
+
+    Node joinAsClient(Node server) throws IOException {
+        return join(server, server.doctor().prepare("join-token", "create"));
+    }
+
+    String token() {
+        return token;
+    }
+
     Node useToken(String secret) {
         token = secret;
         return this;
@@ -199,6 +216,44 @@ final class Node implements AutoCloseable {
     TestAgent launch() {
         close();
         return TestAgent.launch(Executable.path(), requireNonNull(directory.getParent()), List.of(configFlag()));
+    }
+
+    /** Starts a process that must fail, and returns its output. */
+    String failToStart() {
+        try (TestAgent process = launch()) {
+            Doctor.eventually(() ->
+                    assertThat(process.process().isAlive()).as(process::log).isFalse());
+            assertThat(process.awaitExit()).isNotZero();
+            return process.log();
+        }
+    }
+
+    /** Returns the write-ahead log of this stopped server that holds a value. */
+    Path logWith(String value) throws IOException {
+        try (DirectoryStream<Path> logs = Files.newDirectoryStream(file("data/consensus/log"), "*.log")) {
+            for (Path log : logs) {
+                if (Files.readString(log, ISO_8859_1).contains(value)) {
+                    return log;
+                }
+            }
+        }
+        throw new AssertionError("no log holds " + value);
+    }
+
+    /** Moves files or directories to a new directory outside this node's, and returns that. */
+    Path moveAway(List<String> names) throws IOException {
+        Path safe = Files.createTempDirectory(requireNonNull(directory.getParent()), "kept");
+        for (String name : names) {
+            Files.move(file(name), safe.resolve(file(name).getFileName()));
+        }
+        return safe;
+    }
+
+    /** Moves the contents of the data directory away, and returns their new directory. */
+    Path emptyDataDirectory() throws IOException {
+        try (Stream<Path> files = Files.list(file("data"))) {
+            return moveAway(files.map(Path::toString).toList());
+        }
     }
 
     private RuntimeConfig load() throws ConfigException, StartException {

@@ -103,6 +103,13 @@ final class RecoveryCommandsTest {
             assertThat(other.get("/v1/kv/only?raw").body()).isEqualTo("copy");
         }
 
+        assertThat(shell("\"$PRAETOR\" snapshot export data - 2>messages | \"$PRAETOR\" snapshot decode -"))
+                .contains("\"Key\":\"only\"");
+        assertThat(directory.resolve("messages")).content().contains("Exported snapshot to index");
+        assertThat(shell("! \"$PRAETOR\" snapshot export data - >/dev/full"))
+                .contains("cannot write to standard output");
+        assertThat(directory.resolve("-")).doesNotExist();
+
         shell("truncate -s 1000 data/consensus/log/*.log");
         assertFails(export(data(), snapshot), "choose another name");
         ExternalProgram.Result damaged = export(data(), directory.resolve("partial.snap"));

@@ -1,25 +1,26 @@
 package dev.praetor.model.doctor;
 
 import dev.praetor.base.JavaRuntime;
+import dev.praetor.base.text.ShellWord;
 import dev.praetor.model.agentless.Agentless;
 import dev.praetor.model.doctor.Situation.Fact;
 import dev.praetor.model.migration.ServerRegistrations;
 import dev.praetor.model.migration.TakeoverCheck;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /**
  * Chooses the fix for each problem. A command follows a colon, has all its required arguments, and ends its clause, so
  * that it can be copied. Pure.
  */
 public record Advice(Situation situation) {
-    private static final Pattern SHELL_WORD = Pattern.compile("[\\w./:@=+,-]+");
     private static final String AFTER_OUTAGE = "Wait until the cluster accepts writes again, and repeat this check";
     private static final String LEAVE_DEV_MODE =
             "A dev agent is for development only. For production, create a cluster with: praetor init";
     private static final String REACH_DATACENTER =
             "Check that the datacenter has a leader, and that the servers here can reach its"
                     + " ports 8300 and 8302, or its mesh gateways";
+    private static final String NO_QUORUM_TO_REPAIR =
+            "docs/operate/failures/damaged-files.md#when-there-is-no-quorum-to-repair-from";
     private static final String REJOIN = "see docs/operate/failures/client-agents.md#rejoin-a-client-agent";
 
     public List<Finding> findings(List<Observation> observations) {
@@ -46,6 +47,11 @@ public record Advice(Situation situation) {
             case DISK_STALLED ->
                 "Check the disk and the kernel log on " + names
                         + ". A server resumes when its disk does; start it if it has exited";
+            case REPAIR_REQUESTED ->
+                "A repair begins once the other servers have a leader, so start any that are stopped. If they are too"
+                        + " few, cancel the request, which loses nothing. Stop " + subjects.getFirst()
+                        + ", and run there: praetor operator raft repair -keep-data DATA_DIR. Then start it. If its"
+                        + " data must not be used, see " + NO_QUORUM_TO_REPAIR;
             case DATA_DAMAGED -> enableRepair(names);
             case DATA_SET_ASIDE ->
                 "Check the disk of " + names
@@ -100,7 +106,7 @@ public record Advice(Situation situation) {
             case NOT_JOINED ->
                 "Start the missing servers, and check that this one can reach an address in retry_join. In a new"
                         + " manual setup, also check bootstrap_expect";
-            case QUORUM_LOST -> restoreQuorum(names);
+            case QUORUM_LOST -> unlessRepairRequested(restoreQuorum(names));
             case RECOVERY_BLOCKED ->
                 subjects.isEmpty()
                         ? "Keep the servers' data directories, and see"
@@ -108,7 +114,8 @@ public record Advice(Situation situation) {
                         : "Keep the surviving servers' data directories, and start " + names
                                 + ". If that is impossible, see"
                                 + " docs/operate/failures/lost-quorum.md#errors-and-automation";
-            case NO_LEADER -> "Wait for the election. If it does not end, read the servers' logs";
+            case NO_LEADER ->
+                unlessRepairRequested("Wait for the election. If it does not end, read the servers' logs");
             case LEADER_CANNOT_COMMIT ->
                 subjects.isEmpty()
                         ? "Check the servers' disks, and that large packets get through on their server port (8300)"
@@ -199,8 +206,8 @@ public record Advice(Situation situation) {
             // Without a leader, a server may be behind the others, and a restarted one does not apply its log.
             case CA_EXPIRED ->
                 "Check the clock. If it is right, keep the servers running, and run on each: praetor snapshot save"
-                    + " -stale FILE. Keep their data directories, and rebuild the cluster from the snapshot with the"
-                    + " highest index; see docs/operate/failures/rebuild.md";
+                        + " -stale FILE. Keep their data directories and your management token, and rebuild the cluster"
+                        + " from the snapshot with the highest index; see docs/operate/failures/rebuild.md";
             case CA_ROTATION_UNFINISHED ->
                 write(
                         subjects.isEmpty()
@@ -236,14 +243,7 @@ public record Advice(Situation situation) {
             case PROXY_DISCONNECTED ->
                 "Unless they use the built-in proxy, restart them with the current CA file, as in: praetor connect"
                         + " envoy -proxy-id " + first(subjects);
-            case DNS_WITHOUT_TOKEN ->
-                write(
-                        situation.is(Fact.ENROLLED)
-                                ? "Remove any acl.tokens.dns, and run: praetor setup dns. If you do not use DNS, set"
-                                        + " ports { dns = -1 } instead"
-                                : "Set acl.tokens.dns to a token that can read your services and their nodes,"
-                                        + " including "
-                                        + Agentless.NODE + ", and run: praetor reload");
+            case DNS_WITHOUT_TOKEN -> write(allowDns(!subjects.isEmpty()));
             case DNS_USES_LAST_RESULTS ->
                 "Start the servers, or restore this agent's connection to them. Do not restart the agent meanwhile,"
                         + " because it keeps these results only in memory";
@@ -293,13 +293,13 @@ public record Advice(Situation situation) {
     }
 
     private String enableRepair(String damaged) {
-        String page = "docs/operate/failures/damaged-files.md#when-there-is-no-quorum-to-repair-from";
         if (situation.has(Problem.VOTERS_DOWN) || situation.has(Problem.NOT_JOINED)) {
             return "Start the other servers, so that " + damaged
-                    + " can copy their data. If they are gone for good, see " + page;
+                    + " can copy their data. If they are gone for good, see " + NO_QUORUM_TO_REPAIR;
         }
         return "The repair of " + damaged
-                + " starts once the healthy servers have a leader. If they are too few to elect one, see " + page;
+                + " starts once the healthy servers have a leader. If they are too few to elect one, see "
+                + NO_QUORUM_TO_REPAIR;
     }
 
     private String restoreQuorum(String lost) {
@@ -313,6 +313,14 @@ public record Advice(Situation situation) {
                         + ". If one is already running, check its server port (8300) and certificate, because a"
                         + " recovery would split the cluster. If they are gone for good, run: praetor operator"
                         + " raft recover";
+    }
+
+    /** A server that waits for a requested repair has intact data, so canceling is safer than a recovery. */
+    private String unlessRepairRequested(String fix) {
+        return situation.has(Problem.REPAIR_REQUESTED)
+                ? "Start any stopped servers, or cancel a requested repair as the disk check describes. Then repeat"
+                        + " this check"
+                : fix;
     }
 
     /** Guards a fix that writes to the cluster. */
@@ -361,6 +369,18 @@ public record Advice(Situation situation) {
                                 + " bootstrap. See docs/operate/setup/manual.md#three-servers");
     }
 
+    /** @param ownToken whether the agent has a DNS token, which takes precedence over {@code setup dns} */
+    private String allowDns(boolean ownToken) {
+        String token = "a token that can read your services and their nodes, including " + Agentless.NODE;
+        if (ownToken) {
+            return "Replace this agent's DNS token with " + token + ": " + setToken("dns");
+        }
+        return situation.is(Fact.ENROLLED)
+                ? "Enable DNS with: praetor setup dns. If you do not use DNS, set ports { dns = -1 } and restart"
+                        + " instead"
+                : "Set acl.tokens.dns to " + token + ", and run: praetor reload";
+    }
+
     private String enableAcls() {
         if (situation.is(Fact.SERVERS_HAVE_ACLS)) {
             return restart("The servers have ACLs enabled. Copy their acl settings to this agent, give it an agent"
@@ -389,7 +409,6 @@ public record Advice(Situation situation) {
 
     /** Quotes the first subject for a shell, because other machines choose their own names. */
     private static String first(List<String> subjects) {
-        String word = subjects.getFirst();
-        return SHELL_WORD.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
+        return ShellWord.of(subjects.getFirst());
     }
 }

@@ -9,8 +9,9 @@ import java.util.Locale;
  */
 public enum Problem {
     DISK_FULL("disk", "fail"),
-    /** The servers. The same holds for the next one. */
+    /** The servers. The same holds for the next two. */
     DISK_STALLED("disk", "fail"),
+    REPAIR_REQUESTED("disk", "fail"),
     DATA_DAMAGED("disk", "fail"),
     CA_EXPIRED("certificates", "fail"),
     /** The setting, unless the agent renews the file itself. The same holds for the next two. */
@@ -118,6 +119,7 @@ public enum Problem {
     /** The proxies' IDs. */
     PROXY_OUTDATED("proxies", "warn"),
     DNS_USES_LAST_RESULTS("dns", "warn"),
+    /** The kind of token, if the agent has its own for DNS. */
     DNS_WITHOUT_TOKEN("dns", "warn"),
     DNS_MISSES_AGENTLESS("dns", "warn"),
     /** The quoted key or prefix, if the caller may see it. */
@@ -159,7 +161,7 @@ public enum Problem {
     boolean followsFrom(Problem cause) {
         return switch (this) {
             case RPC_CERTIFICATE_EXPIRED, CERTIFICATE_EXPIRED -> cause == CA_EXPIRED;
-            case NOT_JOINED -> cause == DATA_DAMAGED;
+            case NOT_JOINED -> cause == DATA_DAMAGED || cause == REPAIR_REQUESTED;
             case NO_SERVER_KNOWN -> cause == HEARTBEATS_FAILING;
             // A recovery would choose a side of the conflict.
             case QUORUM_LOST, RECOVERY_BLOCKED, NO_LEADER ->

@@ -26,6 +26,14 @@ public record StorageReport(
         String snapshotError,
         boolean slow,
         boolean commitStuck) {
+    /** The {@code damage} of a server that has found none itself. Stored in its repair file, so it cannot change. */
+    public static final String REQUESTED = "an operator requests a repair";
+
+    /** Returns whether the server waits only because an operator has requested a repair, which can be canceled. */
+    public boolean waitsOnRequest() {
+        return waiting && damage.equals(REQUESTED);
+    }
+
     public boolean isRepairing() {
         return waiting || catchingUp;
     }

@@ -147,7 +147,8 @@ final class ProcessAdmission {
     private static RpcException conflict(HeartbeatRequest request) {
         return new RpcException("Node name conflicts with another node at "
                 + request.agent().address()
-                + ", which also has this agent's node ID. Give a cloned machine its own node_name, and delete the"
-                + " node-id file in its data directory");
+                + ", which also has this agent's node ID. On a cloned machine, delete the node-id file in its"
+                + " data directory, and set its own node_name. If it was set up with a join token, join it"
+                + " again with -node instead of setting node_name");
     }
 }

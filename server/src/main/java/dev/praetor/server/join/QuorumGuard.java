@@ -1,6 +1,7 @@
 package dev.praetor.server.join;
 
 import dev.praetor.base.go.GoQuote;
+import dev.praetor.base.text.ShellWord;
 import dev.praetor.gossip.Member;
 import dev.praetor.gossip.MemberStatus;
 import dev.praetor.model.join.EnrolledNode;
@@ -10,6 +11,7 @@ import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.join.JoinTables;
 import dev.praetor.state.table.Names;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,13 +39,17 @@ public record QuorumGuard(ServerContext context) {
     }
 
     private @Nullable String quorumObjection(String node) {
-        List<String> voters = context.consensus().members().stream()
+        List<String> ids = context.consensus().members().stream()
                 .filter(peer -> peer.voter())
-                .map(peer -> context.nodeNames().apply(peer.id()))
+                .map(peer -> peer.id())
                 .toList();
-        if (voters.stream().noneMatch(voter -> Names.same(voter, node))) {
+        Optional<String> own = ids.stream()
+                .filter(id -> Names.same(context.nodeNames().apply(id), node))
+                .findFirst();
+        if (own.isEmpty()) {
             return null;
         }
+        List<String> voters = ids.stream().map(context.nodeNames()).toList();
         List<String> others = context.pools().lan().members().stream()
                 .filter(member -> member.status() == MemberStatus.ALIVE && !Names.same(member.name(), node))
                 .map(member -> member.name())
@@ -51,6 +57,6 @@ public record QuorumGuard(ServerContext context) {
         return Quorum.of(voters).isMetBy(others)
                 ? null
                 : "the quorum depends on server " + GoQuote.quote(node)
-                        + "; first remove it with: praetor operator raft remove-peer";
+                        + "; first remove it with: praetor operator raft remove-peer -id=" + ShellWord.of(own.get());
     }
 }

@@ -38,7 +38,9 @@ final class StorageCheck {
                     Problem.DISK_STALLED,
                     "The disk of " + node + " has stalled for " + storage.pendingMillis() / 1000 + " s");
         }
-        if (storage.waiting()) {
+        if (storage.waitsOnRequest()) {
+            found.put(Problem.REPAIR_REQUESTED, node + " does not vote, because an operator has requested its repair");
+        } else if (storage.waiting()) {
             found.put(Problem.DATA_DAMAGED, "The Raft data of " + node + " is damaged: " + storage.damage());
         } else if (storage.catchingUp()) {
             found.put(

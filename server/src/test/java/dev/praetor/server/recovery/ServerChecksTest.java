@@ -14,6 +14,7 @@ import dev.praetor.model.doctor.Problem;
 import dev.praetor.model.doctor.Situation;
 import dev.praetor.model.recovery.RaftPosition;
 import dev.praetor.model.recovery.ServerStatus;
+import dev.praetor.model.recovery.StorageReport;
 import dev.praetor.server.StorageReports;
 import dev.praetor.server.clustersettings.BackupRecipients;
 import java.time.Duration;
@@ -23,6 +24,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ServerChecksTest {
     private static final Instant NOW = Instant.ofEpochSecond(1_000_000);
@@ -92,6 +95,30 @@ class ServerChecksTest {
                 .satisfiesExactly(
                         disk -> assertThat(disk).startsWith("The repair of b starts once"),
                         leader -> assertThat(leader).doesNotContain("start").endsWith("praetor operator raft recover"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"bc", "b", "abc"})
+    void suggestsCancelingARequestedRepairInsteadOfARecovery(String requested) {
+        RaftPosition leaderless = following("", CLUSTER, "abc");
+        StorageReport waiting =
+                new StorageReport(false, 0, true, false, "an operator requests a repair", List.of(), "", false, false);
+        survey.reports.clear();
+        if (!requested.contains("a")) {
+            survey.add("a", leaderless);
+        }
+        requested.chars().forEach(name -> survey.add(Character.toString(name), leaderless, waiting));
+        List<Observation> all = new ArrayList<>(StorageCheck.of(survey.build().statuses()));
+        all.addAll(observe(leaderless, false));
+
+        assertThat(new Advice(Situation.of(Set.of(Situation.Fact.SERVER), all, List.of())).findings(all))
+                .filteredOn(finding -> finding.level().equals("fail"))
+                .extracting(Finding::fix)
+                .satisfiesExactly(
+                        disk -> assertThat(disk).contains("Stop " + requested.charAt(0), "raft repair -keep-data"),
+                        leader -> assertThat(leader)
+                                .contains("cancel a requested repair")
+                                .doesNotContain("recover"));
     }
 
     @Test

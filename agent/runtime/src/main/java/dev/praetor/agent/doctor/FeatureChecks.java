@@ -1,5 +1,6 @@
 package dev.praetor.agent.doctor;
 
+import dev.praetor.agent.acl.AgentToken;
 import dev.praetor.agent.acl.LocalPermissions;
 import dev.praetor.agent.cluster.HeartbeatPool;
 import dev.praetor.agent.cluster.PeerPortTag;
@@ -113,7 +114,8 @@ public record FeatureChecks(
         }
         String node = config.node().name();
         List<Observation> blind = List.of(Problem.DNS_WITHOUT_TOKEN.observed(
-                "DNS on " + node + " finds no services, because it has no token that can read them"));
+                "DNS on " + node + " finds no services, because it has no token that can read them",
+                agent.tokens().secret(AgentToken.DNS).isEmpty() ? List.of() : List.of(AgentToken.DNS.text())));
         return permissions
                 .of(agent.tokens().ofDns())
                 .map(granted -> granted.authorizer().allowsAny(Resource.SERVICE, Access.READ)

@@ -121,7 +121,7 @@ public final class TokenExpiryMonitor {
         if (expiry == null) {
             expiries.remove(kind);
         } else if (!expiry.equals(expiries.put(kind, expiry))) {
-            log.warn("{}; replace it with 'acl set-agent-token'", describe(kind, expiry));
+            log.warn("{}; replace it with: praetor acl set-agent-token {} SECRET", describe(kind, expiry), kind.text());
         }
         return Reply.done();
     }

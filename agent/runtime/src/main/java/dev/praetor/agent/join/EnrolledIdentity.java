@@ -67,11 +67,13 @@ public final class EnrolledIdentity implements PreviousIdentity {
         if (!name.equals(enrolled)) {
             warnings.accept("This agent runs as " + GoQuote.quote(name) + ", but its certificate and ACL token are for "
                     + GoQuote.quote(enrolled) + ", so it may fail to update the catalog. Remove the node and join it"
-                    + " again with -node.");
+                    + " again with -node; see docs/operate/maintenance/rename-node.md");
         }
         if (isConfigured(settings) && !name.equals(requested)) {
             warnings.accept("node_name " + GoQuote.quote(requested) + " is ignored, because this agent is a member as "
-                    + GoQuote.quote(name) + ". To rename it, remove the node and join it again with -node.");
+                    + GoQuote.quote(name)
+                    + ". To rename it, remove the node and join it again with -node; see"
+                    + " docs/operate/maintenance/rename-node.md");
         }
         return name;
     }

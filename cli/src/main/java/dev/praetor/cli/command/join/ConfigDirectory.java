@@ -76,7 +76,10 @@ record ConfigDirectory(Path path, Map<Key<String>, String> flagSettings) {
     RuntimeConfig prepareFirstServer() throws SetupException {
         RuntimeConfig config = load(ClusterSettings.defaults(true, defaultDataDirectory()));
         check(config, true, config.node().datacenter(), ClusterSettings.domain(config));
-        requireAbsent(managementTokenFile());
+        if (Files.exists(managementTokenFile(), LinkOption.NOFOLLOW_LINKS)) {
+            throw new SetupException(managementTokenFile() + " already exists; move it to a safe place first, because"
+                    + " the old cluster and its snapshots need that token");
+        }
         return config;
     }
 
@@ -126,9 +129,14 @@ record ConfigDirectory(Path path, Map<Key<String>, String> flagSettings) {
             throw new SetupException(nameError + "; choose another with -node");
         }
         Path data = dataDirectory(config);
-        if (Files.exists(data.resolve("raft")) || Files.exists(data.resolve("serf/local.keyring"))) {
+        if (Files.exists(data.resolve("raft"))) {
+            throw new SetupException("data_dir " + data + " holds the state of a cluster; stop its agent, and move the"
+                    + " directory's contents to a safe place first");
+        }
+        if (Files.exists(data.resolve("serf/local.keyring"))) {
             throw new SetupException(
-                    "data_dir " + data + " holds the state of a cluster; stop its agent and empty the directory first");
+                    "data_dir " + data + " holds the gossip keys of a cluster; stop its agent, and delete "
+                            + data.resolve("serf") + " first");
         }
         requireAbsent(caFile());
         requireAbsent(credentials().directory());

@@ -36,7 +36,15 @@ public final class InitCommand implements Command {
         if (!rest.isEmpty()) {
             return failWithHelp(terminal, "This command takes no arguments.");
         }
-        return flags.execute(terminal, directory -> initialize(directory, terminal));
+        return flags.execute(terminal, directory -> initialize(directory, terminal), InitCommand::startOver);
+    }
+
+    private static String startOver(ConfigDirectory directory) {
+        return "To start over with an empty cluster, stop the agent. Move cluster.json, cluster/, ca.pem and any"
+                + " management.token from " + directory.path() + " to a safe place, and also the contents of the data"
+                + " directory. Then run this command again.\n"
+                + "Keep the management token, because a restored snapshot of the old cluster needs it (see"
+                + " docs/operate/failures/rebuild.md).";
     }
 
     private void initialize(ConfigDirectory directory, Terminal terminal) throws SetupException {

@@ -3,6 +3,7 @@ package dev.praetor.cli.command.join;
 import dev.praetor.agent.config.key.Key;
 import dev.praetor.agent.config.key.NetworkKeys;
 import dev.praetor.agent.config.key.NodeKeys;
+import dev.praetor.base.text.ShellWord;
 import dev.praetor.cli.command.AgentCommand;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
@@ -13,6 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /** The flags that {@code init} and {@code join} share, and the steps around either command's own. Not thread-safe. */
 final class SetupFlags {
@@ -52,8 +54,12 @@ final class SetupFlags {
         return flags;
     }
 
-    /** Sets up the directory, runs the agent if requested, and returns the exit code. */
-    int execute(Terminal terminal, Setup setup) {
+    /**
+     * Sets up the directory, runs the agent if requested, and returns the exit code.
+     *
+     * @param startOver describes how to prepare a directory that is already set up for this command
+     */
+    int execute(Terminal terminal, Setup setup, Function<ConfigDirectory, String> startOver) {
         Map<Key<String>, String> settings = new TreeMap<>(Comparator.comparing(Key::name));
         List<String> agentArguments = new ArrayList<>(List.of("-config-dir=" + directory.get()));
         for (Saved each : saved) {
@@ -68,23 +74,17 @@ final class SetupFlags {
             }
             ConfigDirectory target = new ConfigDirectory(
                     Path.of(directory.get()).toAbsolutePath().normalize(), settings);
+            String start =
+                    "praetor agent -config-dir " + ShellWord.of(target.path().toString());
             if (!target.isSetUp()) {
                 setup.run(target);
                 if (!run.get()) {
-                    terminal.out()
-                            .println("Start the agent with your service manager, or run: praetor agent -config-dir "
-                                    + target.path());
+                    terminal.out().println("Start the agent with your service manager, or run: " + start);
                 }
             } else if (!run.get()) {
                 throw new SetupException(
-                        target.clusterFile() + " exists, so this machine is already set up; start it with"
-                                + " praetor agent -config-dir " + target.path()
-                                + "\n"
-                                + "To start over, stop the agent, delete cluster.json, cluster/, ca.pem and any"
-                                + " management.token from "
-                                + target.path()
-                                + ", empty the data directory, and run this command again. A server loses its copy of"
-                                + " the cluster's data, and join needs an unused token.");
+                        target.clusterFile() + " exists, so this machine is already set up; start it with " + start
+                                + "\n" + startOver.apply(target));
             }
         } catch (SetupException e) {
             return terminal.fail("Error: " + e.getMessage());

@@ -73,7 +73,17 @@ public final class TokenJoinCommand implements Command {
         if (rest.size() != 1) {
             return failWithHelp(terminal, "Specify exactly one join token or @FILE, after the options.");
         }
-        return flags.execute(terminal, directory -> join(directory, token(rest.getFirst(), terminal), terminal));
+        return flags.execute(
+                terminal,
+                directory -> join(directory, token(rest.getFirst(), terminal), terminal),
+                TokenJoinCommand::startOver);
+    }
+
+    private static String startOver(ConfigDirectory directory) {
+        return "To start over, stop the agent, and delete cluster.json, cluster/ and ca.pem from " + directory.path()
+                + ". On a client agent, also delete any serf/ from the data directory, which keeps its services. On a"
+                + " server, move the contents of that directory to a safe place. Then run this command again with an"
+                + " unused token.";
     }
 
     private static JoinToken token(String argument, Terminal terminal) throws SetupException {

@@ -65,6 +65,10 @@ public final class DirectoryExport {
         if (directory.isEmpty()) {
             throw new ClientException("-dir is empty. Use . for the current directory");
         }
+        if (directory.equals("-")) {
+            throw new ClientException(
+                    "-dir cannot be standard output. Omit it to print JSON, or use ./- for a directory named -");
+        }
         try {
             Path root = Files.createDirectories(Path.of(directory)).toRealPath();
             try (Stream<Path> entries = Files.list(root)) {

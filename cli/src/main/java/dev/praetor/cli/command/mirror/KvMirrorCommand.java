@@ -74,6 +74,11 @@ public final class KvMirrorCommand implements Command {
         if (directory.isEmpty()) {
             throw new ClientException("the directory name is empty. Use . for the current directory");
         }
+        if (directory.equals("-")) {
+            throw new ClientException(
+                    "the directory cannot be standard output. Use \"kv export\" to print the keys, or ./- for a"
+                            + " directory named -");
+        }
         if (!timeout.get().isPositive()) {
             throw new ClientException("-timeout must be positive, got " + GoDuration.format(timeout.get()));
         }

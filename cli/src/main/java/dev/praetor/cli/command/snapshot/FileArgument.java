@@ -9,6 +9,9 @@ import java.util.List;
 /** The FILE argument of the snapshot commands. */
 final class FileArgument {
 
+    /** Stands for standard input or output, except in {@code snapshot save}, where Consul takes it for a name. */
+    static final String STANDARD_STREAM = "-";
+
     private FileArgument() {}
 
     /**

@@ -7,6 +7,7 @@ import dev.praetor.cli.command.Command;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.format.Help;
 import dev.praetor.cli.terminal.Terminal;
+import dev.praetor.cli.terminal.Tty;
 import dev.praetor.consensus.jraft.StoredState;
 import dev.praetor.consensus.jraft.storage.Remedies;
 import dev.praetor.protocol.snapshot.Recipients;
@@ -17,6 +18,7 @@ import dev.praetor.state.snapshot.StateStreamWriter;
 import dev.praetor.state.snapshot.archive.ArchiveReader;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -36,17 +38,17 @@ public final class SnapshotExportCommand implements Command {
             return terminal.fail("Expected one directory and the name of the snapshot file, got " + paths);
         }
         Recipients recipients = recipient.get(terminal);
+        boolean piped = paths.getLast().equals(FileArgument.STANDARD_STREAM);
+        if (piped && terminal.isProcess() && Tty.isStdoutTty()) {
+            return terminal.fail(
+                    "Error exporting snapshot: standard output is a terminal; redirect it, or name a file");
+        }
         try {
             Path source = Path.of(paths.getFirst());
-            requireOutside(source, Path.of(paths.getLast()));
-            StoredState stored = ServerData.read(source);
-            if (!stored.complete() && Files.exists(Path.of(paths.getLast()))) {
-                throw new IOException(
-                        "the data is incomplete, and " + paths.getLast() + " exists; choose another name");
-            }
-            write(stored, recipients, paths.getLast());
+            StoredState stored =
+                    piped ? print(source, recipients, terminal.rawOut()) : save(source, recipients, paths.getLast());
             stored.warnings().forEach(warning -> terminal.error().println("Warning: " + warning + "."));
-            terminal.out()
+            (piped ? terminal.error() : terminal.out())
                     .println("Exported " + (stored.complete() ? "" : "incomplete ") + "snapshot to index "
                             + Long.toUnsignedString(StateStreamWriter.index(stored.state())));
             return stored.complete() ? 0 : INCOMPLETE;
@@ -69,10 +71,23 @@ public final class SnapshotExportCommand implements Command {
         }
     }
 
-    private static void write(StoredState stored, Recipients recipients, String name) throws IOException {
-        SavedSnapshot.Archive archive = StateArchive.of(stored.state(), stored.term(), List.of(), Clock.SYSTEM);
+    private static StoredState print(Path source, Recipients recipients, PrintStream out) throws IOException {
+        StoredState stored = ServerData.read(source);
+        archive(stored, recipients).writeTo(out);
+        if (out.checkError()) {
+            throw new IOException("cannot write to standard output");
+        }
+        return stored;
+    }
+
+    private static StoredState save(Path source, Recipients recipients, String name) throws IOException {
+        requireOutside(source, Path.of(name));
+        StoredState stored = ServerData.read(source);
+        if (!stored.complete() && Files.exists(Path.of(name))) {
+            throw new IOException("the data is incomplete, and " + name + " exists; choose another name");
+        }
         try (UnverifiedFile file = new UnverifiedFile(name)) {
-            recipients.encrypt(archive).writeTo(file);
+            archive(stored, recipients).writeTo(file);
             if (recipients.isEmpty()) {
                 try (InputStream written = SnapshotInputFile.open(file.finish())) {
                     ArchiveReader.read(written, _ -> {});
@@ -80,6 +95,11 @@ public final class SnapshotExportCommand implements Command {
             }
             file.commit();
         }
+        return stored;
+    }
+
+    private static SavedSnapshot.Archive archive(StoredState stored, Recipients recipients) throws IOException {
+        return recipients.encrypt(StateArchive.of(stored.state(), stored.term(), List.of(), Clock.SYSTEM));
     }
 
     @Override
@@ -89,7 +109,7 @@ public final class SnapshotExportCommand implements Command {
 
               Saves a snapshot from the data directory of a stopped server, or from a
               directory that a repair has set aside. It needs no agent or token, and does
-              not change the directory.
+              not change the directory. If FILE is -, it writes to standard output.
 
                   $ praetor snapshot export /var/lib/praetor rescued.snap
 

@@ -13,13 +13,11 @@ import java.nio.file.Path;
 /** Opens snapshot files, reporting errors with Go's wording. */
 final class SnapshotInputFile {
 
-    private static final String STANDARD_INPUT = "-";
-
     private SnapshotInputFile() {}
 
     /** Returns whether a FILE argument has a length and can be read twice, unlike a pipe. */
     static boolean isRegular(String name) {
-        return !name.equals(STANDARD_INPUT) && Files.isRegularFile(Path.of(name));
+        return !name.equals(FileArgument.STANDARD_STREAM) && Files.isRegularFile(Path.of(name));
     }
 
     /**
@@ -28,7 +26,7 @@ final class SnapshotInputFile {
      * @param command the subcommand to suggest for an encrypted file
      */
     static InputStream openArgument(String name, String command, Terminal terminal) throws IOException {
-        boolean piped = name.equals(STANDARD_INPUT);
+        boolean piped = name.equals(FileArgument.STANDARD_STREAM);
         InputStream source = piped ? terminal.in() : open(name);
         if (source instanceof Directory) {
             return source;

@@ -224,7 +224,9 @@ class SetupCommandsTest {
         String ca = Files.readString(directory.resolve("ca.pem"));
         for (Run again : List.of(run("init"), run("join", token("127.0.0.1:1", "ab".repeat(32))))) {
             assertThat(again.code()).isEqualTo(1);
-            assertThat(again.error()).contains("already set up", "To start over");
+            assertThat(again.error())
+                    .contains("already set up", "To start over")
+                    .doesNotContainPattern("delete [^\\n]*management.token");
         }
         assertThat(directory.resolve("ca.pem")).hasContent(ca);
     }

@@ -15,6 +15,7 @@ import dev.praetor.consensus.jraft.rpc.RaftMessage;
 import dev.praetor.consensus.jraft.rpc.RaftTransport;
 import dev.praetor.consensus.jraft.rpc.RequestScreen;
 import dev.praetor.consensus.jraft.storage.Remedies;
+import dev.praetor.model.recovery.StorageReport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -94,12 +95,15 @@ public final class Repair implements RequestScreen {
 
     private void remind() {
         if (phase == Phase.WAITING && !closed) {
+            String otherwise = reason.equals(StorageReport.REQUESTED)
+                    ? "If they are too few, cancel the request, which loses nothing: "
+                    : "If too many are gone for good, run \"praetor operator raft recover\" on a healthy one. If there"
+                            + " is none, ";
             LOG.atError()
                     .addKeyValue("reason", reason)
                     .log("cannot repair the Raft data, because no leader with a quorum of healthy servers has"
-                            + " contacted this server; nothing was changed. Start the other servers. If too many are"
-                            + " gone for good, run \"praetor operator raft recover\" on a healthy one. If"
-                            + " there is none, stop this server and run " + Remedies.keepData(files.directory) + " (see"
+                            + " contacted this server; nothing was changed. Start the other servers. " + otherwise
+                            + "stop this server and run " + Remedies.keepData(files.directory) + " (see"
                             + " docs/operate/failures/damaged-files.md#when-there-is-no-quorum-to-repair-from)");
             timers.schedule(REMINDER_INTERVAL, this::remind);
         }

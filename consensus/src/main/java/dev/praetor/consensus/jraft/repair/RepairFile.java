@@ -1,6 +1,7 @@
 package dev.praetor.consensus.jraft.repair;
 
 import dev.praetor.base.file.DurableFile;
+import dev.praetor.model.recovery.StorageReport;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -19,7 +20,7 @@ record RepairFile(String reason, String aside) {
     static final String NAME = "repair";
 
     private static final String MANUAL = " requests a repair";
-    private static final String BY_OPERATOR = "an operator" + MANUAL;
+    private static final String BY_OPERATOR = StorageReport.REQUESTED;
     private static final String ALSO_BY_OPERATOR = "; " + BY_OPERATOR;
 
     /** The line {@code elected} is unused, but 0.6.0 needs it. */

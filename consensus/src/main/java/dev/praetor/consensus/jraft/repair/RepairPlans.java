@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RepairPlans {
     private static final String EXPORT =
-            ". If no other server has the data, save the readable part with \"praetor snapshot export\"";
+            ". If no other server has the data, save the readable part with \"praetor snapshot export DATA_DIR FILE\","
+                    + " and rebuild the cluster from it (see docs/operate/failures/rebuild.md)";
 
     private RepairPlans() {}
 

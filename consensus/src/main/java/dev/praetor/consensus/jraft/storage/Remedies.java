@@ -1,6 +1,7 @@
 package dev.praetor.consensus.jraft.storage;
 
 import dev.praetor.base.go.FileErrors;
+import dev.praetor.base.text.ShellWord;
 import dev.praetor.consensus.ConsensusStartException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,9 +23,9 @@ import org.rocksdb.Status;
  */
 public final class Remedies {
     public static final String REBUILD = "; nothing was changed. If no other server has the data, keep this data"
-            + " directory, start with an empty one and run \"snapshot restore\" on a backup, a file in recovery/ or the"
-            + " result of \"snapshot export\" (see"
-            + " docs/operate/failures/damaged-files.md#when-there-is-no-quorum-to-repair-from)";
+            + " directory and your management token, and rebuild the cluster from a backup, a file in recovery/ or the"
+            + " result of \"praetor snapshot export DATA_DIR FILE\". A cluster from \"praetor init\" needs that command"
+            + " again (see docs/operate/failures/rebuild.md)";
 
     private static final String ENVIRONMENT =
             "; check the disk's free space, the permissions and the limit on open files, and start again";
@@ -49,7 +50,7 @@ public final class Remedies {
 
     private static String command(String flags, Path directory) {
         return "\"praetor operator raft repair " + flags
-                + directory.toAbsolutePath().getParent() + "\"";
+                + ShellWord.of(String.valueOf(directory.toAbsolutePath().getParent())) + "\"";
     }
 
     /** Returns the error for a failed step, which is a {@link DamageException} if the file itself is at fault. */

@@ -3,9 +3,9 @@ package dev.praetor.server.endpoint.maintenance;
 import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.text.Excerpt;
+import dev.praetor.base.text.ShellWord;
 import dev.praetor.model.agentless.Agentless;
 import dev.praetor.model.maintenance.MaintenanceRequest;
-import dev.praetor.server.endpoint.ShellWord;
 
 /** The messages in responses to remote maintenance requests. Pure. */
 final class MaintenanceMessages {

@@ -1,9 +1,9 @@
 package dev.praetor.server.endpoint.praetor;
 
+import dev.praetor.base.text.ShellWord;
 import dev.praetor.model.agentless.Agentless;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.ServicePolicy;
-import dev.praetor.server.endpoint.ShellWord;
 
 /** Describes how to make a check pass again, for service operators. Pure. */
 final class CheckRemedies {

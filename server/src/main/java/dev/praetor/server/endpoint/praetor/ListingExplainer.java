@@ -1,12 +1,12 @@
 package dev.praetor.server.endpoint.praetor;
 
+import dev.praetor.base.text.ShellWord;
 import dev.praetor.gossip.Member;
 import dev.praetor.gossip.MemberStatus;
 import dev.praetor.gossip.cluster.Pools;
 import dev.praetor.gossip.cluster.PraetorTag;
 import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.explain.Removal;
-import dev.praetor.server.endpoint.ShellWord;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package dev.praetor.server.endpoint.praetor;
 
+import dev.praetor.base.text.ShellWord;
 import dev.praetor.model.wire.JsonWriter;
-import dev.praetor.server.endpoint.ShellWord;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.praetor.server.endpoint.removal;
 
 import dev.praetor.base.go.GoQuote;
-import dev.praetor.server.endpoint.ShellWord;
+import dev.praetor.base.text.ShellWord;
 
 /** The messages in removal responses. Pure. */
 final class RemovalMessages {

@@ -416,7 +416,8 @@ class JoinTest {
         cluster.gossip.removeSilently("server-" + TestCluster.id(2));
 
         assertThat(server.rejection(JoinMethods.ENROLL, request(token, "server-" + TestCluster.id(2))))
-                .contains("the quorum depends on server");
+                .contains("the quorum depends on server")
+                .endsWith("praetor operator raft remove-peer -id=" + TestCluster.id(2));
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.praetor.server.endpoint.praetor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.praetor.base.text.ShellWord;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.HealthCheckBuilder;
 import dev.praetor.model.catalog.NodeServiceBuilder;
@@ -12,7 +13,6 @@ import dev.praetor.model.explain.ExplainedCheck;
 import dev.praetor.protocol.CatalogMethods;
 import dev.praetor.protocol.PraetorMethods;
 import dev.praetor.server.TestServer;
-import dev.praetor.server.endpoint.ShellWord;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

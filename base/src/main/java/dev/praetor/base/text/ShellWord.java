@@ -1,4 +1,4 @@
-package dev.praetor.server.endpoint;
+package dev.praetor.base.text;
 
 /** Quotes user input for shell commands that people copy and run. Pure. */
 public final class ShellWord {
