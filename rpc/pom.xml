@@ -11,7 +11,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.praetor</groupId>
-      <artifactId>praetor-model</artifactId>
+      <artifactId>praetor-protocol</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>

@@ -4,6 +4,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.recovery.StorageReport;
 import dev.praetor.model.recovery.VoterState;
 import dev.praetor.model.request.QueryOptions;
+import dev.praetor.rpc.NotLeaderException;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.Command;
 import java.nio.file.Path;

@@ -11,6 +11,7 @@ import dev.praetor.base.Bytes;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.TestCluster.TestNode;
 import dev.praetor.model.request.RestoreRequest;
+import dev.praetor.rpc.NotLeaderException;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.kv.ListEntries;
 import dev.praetor.state.modules.MessageType;

@@ -1,7 +1,6 @@
 package dev.praetor.migration;
 
 import dev.praetor.base.reply.Reply;
-import dev.praetor.consensus.NotLeaderException;
 import dev.praetor.migration.plan.MoveRequest;
 import dev.praetor.migration.raft.LogReceiver;
 import dev.praetor.migration.settings.SettingsSources;
@@ -11,6 +10,7 @@ import dev.praetor.model.migration.MigrationRequest;
 import dev.praetor.model.migration.MigrationStatus;
 import dev.praetor.protocol.Router;
 import dev.praetor.rpc.ChannelTakeover;
+import dev.praetor.rpc.NotLeaderException;
 import dev.praetor.rpc.client.Dialer;
 import dev.praetor.server.endpoint.migration.MigrationControl;
 import dev.praetor.server.leader.LeaderTask;

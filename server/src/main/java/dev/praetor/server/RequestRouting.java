@@ -16,6 +16,11 @@ import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.protocol.auth.TokenResolver;
 import dev.praetor.protocol.snapshot.SnapshotService;
+import dev.praetor.rpc.delivery.CallTimes;
+import dev.praetor.rpc.delivery.LeaderHold;
+import dev.praetor.rpc.delivery.PeerClient;
+import dev.praetor.rpc.delivery.ServerClient;
+import dev.praetor.rpc.delivery.TicketRouter;
 import dev.praetor.rpc.select.Network;
 import dev.praetor.rpc.select.ServerHealth;
 import dev.praetor.server.auth.StateTokenResolver;
@@ -35,18 +40,13 @@ import dev.praetor.server.phase.PhaseGate;
 import dev.praetor.server.replication.Replication;
 import dev.praetor.server.route.AppliedIndex;
 import dev.praetor.server.route.CallObserver;
-import dev.praetor.server.route.CallTimes;
 import dev.praetor.server.route.HeldTokens;
 import dev.praetor.server.route.LeaderCalls;
-import dev.praetor.server.route.LeaderHold;
 import dev.praetor.server.route.LeaderTokens;
-import dev.praetor.server.route.PeerClient;
 import dev.praetor.server.route.Placement;
 import dev.praetor.server.route.RemoteLeader;
-import dev.praetor.server.route.ServerClient;
 import dev.praetor.server.route.ServerRouter;
 import dev.praetor.server.route.StreamAdmission;
-import dev.praetor.server.route.TicketRouter;
 import dev.praetor.server.settings.ServerSettings;
 import dev.praetor.server.settings.ServerTimings;
 import dev.praetor.server.snapshot.GuardedSnapshots;
@@ -294,7 +294,7 @@ final class RequestRouting implements Router, AutoCloseable {
         if (bypassed) {
             tools.watchExecutor().execute(guard::restartStreams);
         }
-        placement.hold().leadership(leadership);
+        placement.hold().leadership(leadership.leading(), !leadership.leaderId().isEmpty());
         if (forwarded != null) {
             forwarded.leadership(leadership);
         }

@@ -9,7 +9,7 @@ import dev.praetor.protocol.Routing;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.TryAgainException;
 import dev.praetor.protocol.auth.Permissions;
-import dev.praetor.server.route.LeaderHold;
+import dev.praetor.rpc.delivery.LeaderHold;
 import java.util.function.BooleanSupplier;
 
 /**

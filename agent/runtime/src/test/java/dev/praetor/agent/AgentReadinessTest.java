@@ -23,7 +23,7 @@ import dev.praetor.protocol.ObservedRouter;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.StatusMethods;
 import dev.praetor.protocol.auth.Permissions;
-import dev.praetor.server.route.LeaderHold;
+import dev.praetor.rpc.delivery.LeaderHold;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -4,7 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
-import dev.praetor.consensus.NotLeaderException;
+import dev.praetor.rpc.NotLeaderException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

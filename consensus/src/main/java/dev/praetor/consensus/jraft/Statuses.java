@@ -5,8 +5,8 @@ import com.alipay.sofa.jraft.error.RaftError;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
-import dev.praetor.consensus.NotLeaderException;
 import dev.praetor.consensus.Submission;
+import dev.praetor.rpc.NotLeaderException;
 
 /** Translates JRaft statuses. */
 final class Statuses {

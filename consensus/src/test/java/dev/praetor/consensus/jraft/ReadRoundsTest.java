@@ -6,7 +6,7 @@ import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.build.Seed;
-import dev.praetor.consensus.NotLeaderException;
+import dev.praetor.rpc.NotLeaderException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

@@ -82,7 +82,7 @@ final class DependencyRulesTest {
             .whereLayer("state")
             .mayOnlyAccessLayers("model", "base")
             .whereLayer("rpc")
-            .mayOnlyAccessLayers("model", "base")
+            .mayOnlyAccessLayers("protocol", "model", "base")
             .whereLayer("gossip")
             .mayOnlyAccessLayers("model", "base")
             .whereLayer("consensus")

@@ -11,8 +11,8 @@ import dev.praetor.rpc.CallClient;
 import dev.praetor.rpc.CallFailedException;
 import dev.praetor.rpc.CallOrigin;
 import dev.praetor.rpc.ServerAddress;
-import dev.praetor.server.route.CallTimes;
-import dev.praetor.server.route.NamedPortsFallback;
+import dev.praetor.rpc.delivery.CallTimes;
+import dev.praetor.rpc.delivery.NamedPortsFallback;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 

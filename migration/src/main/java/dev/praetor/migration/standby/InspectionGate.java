@@ -9,7 +9,7 @@ import dev.praetor.consensus.Leadership;
 import dev.praetor.consensus.Submission;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.migration.MigrationUpdate;
-import dev.praetor.server.route.LeaderHold;
+import dev.praetor.rpc.delivery.LeaderHold;
 import dev.praetor.state.command.Command;
 import java.util.ArrayDeque;
 import java.util.Queue;

@@ -7,8 +7,8 @@ import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.Router;
 import dev.praetor.protocol.RpcResponse;
+import dev.praetor.rpc.delivery.CallBodies;
 import dev.praetor.server.endpoint.Responses;
-import dev.praetor.server.route.CallBodies;
 
 /** Routes the RPCs of this server's own agent, such as those for HTTP and DNS requests. */
 record SwitchedRouter(Router local, ConsulCalls consul, RequestSwitch requests) implements Router {

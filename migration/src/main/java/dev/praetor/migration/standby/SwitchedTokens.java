@@ -5,8 +5,8 @@ import dev.praetor.model.error.ErrorCode;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.protocol.auth.TokenResolver;
+import dev.praetor.rpc.delivery.LeaderHold;
 import dev.praetor.server.auth.remote.RemoteTokenResolver;
-import dev.praetor.server.route.LeaderHold;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 

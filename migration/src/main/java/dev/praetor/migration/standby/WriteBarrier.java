@@ -8,7 +8,7 @@ import dev.praetor.consensus.ForwardingConsensus;
 import dev.praetor.consensus.Submission;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.migration.MigrationUpdate;
-import dev.praetor.server.route.LeaderHold;
+import dev.praetor.rpc.delivery.LeaderHold;
 import dev.praetor.state.command.Command;
 
 /** Stops admitting commands, and waits for those in flight. Thread-safe. */

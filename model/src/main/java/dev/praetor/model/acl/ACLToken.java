@@ -43,6 +43,9 @@ public record ACLToken(
         @Nullable Bytes hash,
         @Inline RaftIndex raftIndex) {
 
+    /** The secret of the token that applies to requests without one. */
+    public static final String ANONYMOUS_SECRET = "anonymous";
+
     /** Omits the secret. */
     @Override
     public String toString() {

@@ -11,7 +11,7 @@ import dev.praetor.protocol.auth.Permissions;
  * any thread, usually an event loop, and must not block.
  *
  * <p>Fails with {@link RpcException} if the request is rejected. Fails with
- * {@link dev.praetor.consensus.NotLeaderException} if this server turns out not to be the leader and nothing was
+ * {@link dev.praetor.rpc.NotLeaderException} if this server turns out not to be the leader and nothing was
  * changed, in which case the router retries.
  *
  * <p>The method's required permissions have already been enforced. The implementation enforces those that the method

@@ -2,13 +2,13 @@ package dev.praetor.server.endpoint;
 
 import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.Consensus;
-import dev.praetor.consensus.NotLeaderException;
 import dev.praetor.consensus.Submission;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.error.ErrorMessages;
 import dev.praetor.model.history.Author;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.auth.Permissions;
+import dev.praetor.rpc.NotLeaderException;
 import dev.praetor.server.admission.CheckedConsensus;
 import dev.praetor.server.auth.Authors;
 import dev.praetor.state.StateSnapshot;

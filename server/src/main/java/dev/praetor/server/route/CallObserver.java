@@ -3,6 +3,7 @@ package dev.praetor.server.route;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.RpcResponse;
+import dev.praetor.rpc.delivery.LeaderHold;
 import java.util.function.Supplier;
 
 /**

@@ -5,6 +5,7 @@ import dev.praetor.model.error.ErrorCode;
 import dev.praetor.protocol.TryAgainException;
 import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.protocol.auth.TokenResolver;
+import dev.praetor.rpc.delivery.LeaderHold;
 import java.util.function.BooleanSupplier;
 
 /**

@@ -8,6 +8,7 @@ import dev.praetor.consensus.Leadership;
 import dev.praetor.protocol.Nothing;
 import dev.praetor.protocol.StatusMethods;
 import dev.praetor.rpc.ServerAddress;
+import dev.praetor.rpc.delivery.PeerClient;
 import dev.praetor.rpc.select.Destination;
 import dev.praetor.rpc.select.SentCall;
 import dev.praetor.rpc.select.WaitingCalls;

@@ -8,6 +8,7 @@ import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.protocol.AclMethods;
 import dev.praetor.protocol.auth.TokenResolver;
+import dev.praetor.rpc.delivery.PeerClient;
 import dev.praetor.server.auth.FollowerTokenResolver;
 import dev.praetor.server.auth.StateTokenResolver;
 import dev.praetor.server.cluster.ServerLinks;

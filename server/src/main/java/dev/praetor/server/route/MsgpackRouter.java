@@ -8,6 +8,7 @@ import dev.praetor.protocol.Method;
 import dev.praetor.protocol.Router;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
+import dev.praetor.rpc.delivery.CallBodies;
 import java.util.Objects;
 
 /**

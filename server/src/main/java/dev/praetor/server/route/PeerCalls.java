@@ -6,6 +6,7 @@ import dev.praetor.model.request.ServerClaim;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.rpc.ServerAddress;
+import dev.praetor.rpc.delivery.PeerClient;
 import dev.praetor.server.cluster.ServerLinks;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;

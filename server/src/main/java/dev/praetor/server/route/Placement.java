@@ -4,6 +4,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.protocol.Routing;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.TryAgainException;
+import dev.praetor.rpc.delivery.LeaderHold;
 import java.util.function.Function;
 import java.util.function.Supplier;
 

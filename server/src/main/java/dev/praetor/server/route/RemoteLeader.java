@@ -4,6 +4,7 @@ import dev.praetor.consensus.Consensus;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.protocol.TryAgainException;
 import dev.praetor.rpc.ServerAddress;
+import dev.praetor.rpc.delivery.LeaderHold;
 import dev.praetor.rpc.select.Destination;
 import dev.praetor.server.cluster.ServerLinks;
 

@@ -15,6 +15,8 @@ import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.StatusMethods;
 import dev.praetor.protocol.TryAgainException;
+import dev.praetor.rpc.delivery.IndexEnvelope;
+import dev.praetor.rpc.delivery.ServerClient;
 import dev.praetor.server.dispatch.Deduplication;
 import dev.praetor.server.dispatch.GuardedCalls;
 import dev.praetor.server.dispatch.ServiceMethod;

@@ -9,6 +9,7 @@ import dev.praetor.model.request.QuerySourceCodec;
 import dev.praetor.protocol.Routing;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.TryAgainException;
+import dev.praetor.rpc.delivery.LeaderHold;
 import dev.praetor.server.dispatch.GuardedCalls;
 import dev.praetor.server.dispatch.HeldPermissions;
 import dev.praetor.server.dispatch.StreamTokens;

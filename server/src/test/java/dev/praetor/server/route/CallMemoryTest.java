@@ -14,6 +14,7 @@ import dev.praetor.model.request.WriteRequest;
 import dev.praetor.model.wire.DecodeBudget;
 import dev.praetor.model.wire.MsgpackWriter;
 import dev.praetor.protocol.RpcException;
+import dev.praetor.rpc.delivery.CallBodies;
 import org.junit.jupiter.api.Test;
 
 /** The memory limit for RPC requests in progress. */

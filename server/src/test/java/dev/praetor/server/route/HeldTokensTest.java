@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.ManualTimers;
-import dev.praetor.consensus.Leadership;
 import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.protocol.auth.TokenResolver;
+import dev.praetor.rpc.delivery.LeaderHold;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Random;
@@ -46,7 +46,7 @@ final class HeldTokensTest {
         assertThat(resolve("old")).hasValue("valid");
         AtomicReference<String> recent = resolve("recent");
         AtomicReference<String> wrong = resolve("wrong");
-        hold.leadership(new Leadership(2, "other", false));
+        hold.leadership(false, true);
         timers.advance(Duration.ofSeconds(3));
         assertThat(recent).hasValue("waiting");
 

@@ -8,10 +8,7 @@ import dev.praetor.base.reply.PendingReply;
 import dev.praetor.model.kv.DirEntryBuilder;
 import dev.praetor.model.kv.IndexedDirEntries;
 import dev.praetor.model.kv.KVSRequest;
-import dev.praetor.model.wire.Codec;
-import dev.praetor.protocol.AllMethods;
 import dev.praetor.protocol.KvMethods;
-import dev.praetor.protocol.Method;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.rpc.select.SentCall;
 import dev.praetor.rpc.select.WaitingCalls;
@@ -55,25 +52,6 @@ class LeaderCallsTest {
             assertThat(write.error()).contains("the former leader", "may or may not have been applied");
             assertThat(followers.getFirst().get("unsent").entries()).isNullOrEmpty();
         }
-    }
-
-    @Test
-    void everyBlockingQueryCanBeRepeatedWithAShorterWait() {
-        assertThat(AllMethods.list())
-                .filteredOn(method -> method.routing().options() != null)
-                .isNotEmpty()
-                .allSatisfy(LeaderCallsTest::assertWaitIsReplaced);
-    }
-
-    private static <Q> void assertWaitIsReplaced(Method<Q, ?> method) {
-        Codec<Q> codec = method.requestCodec();
-        Q original = CallBodies.withWait(codec.zero(), codec, Duration.ofMinutes(5));
-        Q repeated = CallBodies.withWait(original, codec, Duration.ofSeconds(3));
-
-        assertThat(method.routing().optionsOf(repeated).maxQueryTime())
-                .as(method.name())
-                .isEqualTo(Duration.ofSeconds(3));
-        assertThat(CallBodies.withWait(repeated, codec, Duration.ofMinutes(5))).isEqualTo(original);
     }
 
     @ParameterizedTest

@@ -6,13 +6,13 @@ import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.ManualTimers;
-import dev.praetor.consensus.Leadership;
-import dev.praetor.consensus.NotLeaderException;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.protocol.Routing;
 import dev.praetor.protocol.TryAgainException;
 import dev.praetor.protocol.auth.TokenResolver;
+import dev.praetor.rpc.NotLeaderException;
+import dev.praetor.rpc.delivery.LeaderHold;
 import dev.praetor.server.dispatch.GuardedCalls;
 import dev.praetor.server.dispatch.StreamTokens;
 import java.time.Duration;
@@ -55,7 +55,7 @@ class PlacementTest {
     void streamWaitsForAServerThatCatchesUpButNotForAStalledDisk() {
         LeaderHold follower =
                 new LeaderHold(Duration.ofSeconds(7), timers, Runnable::run, new Random(1), true, () -> false);
-        follower.leadership(new Leadership(1, "other", false));
+        follower.leadership(false, true);
         StreamAdmission admission = new StreamAdmission(
                 () -> true,
                 new Placement("dc1", follower),
@@ -87,9 +87,9 @@ class PlacementTest {
                 .whenDone(outcomes::add);
 
         read.run();
-        joining.leadership(new Leadership(1, "other", false));
+        joining.leadership(false, true);
         caughtUp.set(true);
-        joining.leadership(new Leadership(2, "", false));
+        joining.leadership(false, false);
         read.run();
 
         assertThat(outcomes).containsExactly(new Outcome.Success<>("leader"), new Outcome.Success<>("local"));
@@ -97,7 +97,7 @@ class PlacementTest {
 
     @Test
     void retriesReadThatCannotBeServedYet() {
-        hold.leadership(new Leadership(1, "me", true));
+        hold.leadership(true, true);
         for (boolean stale : new boolean[] {true, false}) {
             attempts = 0;
             outcomes.clear();
@@ -115,7 +115,7 @@ class PlacementTest {
     void forwardsDefaultReadWhoseLeadershipCheckFails() {
         LeaderHold forwarding =
                 new LeaderHold(Duration.ofSeconds(7), timers, Runnable::run, new Random(1), true, () -> true);
-        forwarding.leadership(new Leadership(1, "me", true));
+        forwarding.leadership(true, true);
         new Placement("dc1", forwarding)
                 .dispatch(
                         READ,
@@ -125,7 +125,7 @@ class PlacementTest {
                         Reply::of)
                 .whenDone(outcomes::add);
 
-        forwarding.leadership(new Leadership(2, "other", false));
+        forwarding.leadership(false, true);
         timers.advance(Duration.ofSeconds(1));
 
         assertThat(outcomes).containsExactly(new Outcome.Success<>("from the new leader"));

@@ -15,6 +15,7 @@ import dev.praetor.protocol.Method;
 import dev.praetor.protocol.Router;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.rpc.CallOrigin;
+import dev.praetor.rpc.delivery.CallBodies;
 import dev.praetor.server.dispatch.Services;
 import java.net.InetSocketAddress;
 import java.time.Duration;

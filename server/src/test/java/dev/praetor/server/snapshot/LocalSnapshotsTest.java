@@ -27,10 +27,10 @@ import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.settings.ConnectSettings;
 import dev.praetor.protocol.snapshot.SavedSnapshot;
 import dev.praetor.protocol.snapshot.SnapshotService;
+import dev.praetor.rpc.delivery.LeaderHold;
 import dev.praetor.server.ca.CaClient;
 import dev.praetor.server.ca.vault.CredentialPolicy;
 import dev.praetor.server.module.ProxySettingsValidator;
-import dev.praetor.server.route.LeaderHold;
 import dev.praetor.server.route.Placement;
 import dev.praetor.server.stored.StoredObjects;
 import dev.praetor.server.wan.DatacenterRoutes;
@@ -107,7 +107,8 @@ class LocalSnapshotsTest {
     private SnapshotService service(long maxStateBytes, long minFreeBytes) {
         LeaderHold hold =
                 new LeaderHold(Duration.ofSeconds(7), timers, Runnable::run, new Random(1), false, () -> true);
-        consensus.onLeadership(hold::leadership);
+        consensus.onLeadership(
+                now -> hold.leadership(now.leading(), !now.leaderId().isEmpty()));
         LocalSnapshots local = new LocalSnapshots(
                 consensus,
                 index -> new QueryMeta(index, Duration.ZERO, true, "", false, 0, false),

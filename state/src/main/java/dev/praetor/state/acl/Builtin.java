@@ -2,6 +2,7 @@ package dev.praetor.state.acl;
 
 import dev.praetor.model.acl.ACLPolicy;
 import dev.praetor.model.acl.ACLPolicyBuilder;
+import dev.praetor.model.acl.ACLToken;
 import java.util.List;
 
 /**
@@ -16,7 +17,7 @@ public final class Builtin {
     /** The token used for requests that carry none. */
     public static final String ANONYMOUS_ACCESSOR = RESERVED + "02";
 
-    public static final String ANONYMOUS_SECRET = "anonymous";
+    public static final String ANONYMOUS_SECRET = ACLToken.ANONYMOUS_SECRET;
 
     /** Grants all permissions. */
     public static final ACLPolicy MANAGEMENT = policy(

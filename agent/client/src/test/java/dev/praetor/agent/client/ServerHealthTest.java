@@ -20,7 +20,7 @@ import dev.praetor.protocol.KvMethods;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.SessionMethods;
 import dev.praetor.rpc.ServerAddress;
-import dev.praetor.server.route.ServerProbe;
+import dev.praetor.rpc.delivery.ServerProbe;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

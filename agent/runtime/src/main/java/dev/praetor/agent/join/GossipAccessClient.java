@@ -16,7 +16,7 @@ import dev.praetor.rpc.ServerAddress;
 import dev.praetor.rpc.client.ConnectionPool;
 import dev.praetor.rpc.client.Dialer;
 import dev.praetor.rpc.client.PoolSettings;
-import dev.praetor.server.route.PeerClient;
+import dev.praetor.rpc.delivery.PeerClient;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;

@@ -5,7 +5,7 @@ import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Timers;
-import dev.praetor.server.route.ServerProbe;
+import dev.praetor.rpc.delivery.ServerProbe;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -16,7 +16,7 @@ import dev.praetor.protocol.Method;
 import dev.praetor.protocol.ObservedRouter;
 import dev.praetor.protocol.Router;
 import dev.praetor.protocol.RpcResponse;
-import dev.praetor.server.route.ServerProbe;
+import dev.praetor.rpc.delivery.ServerProbe;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;

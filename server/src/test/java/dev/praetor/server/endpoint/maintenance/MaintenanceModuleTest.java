@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.praetor.base.reply.Reply;
-import dev.praetor.consensus.NotLeaderException;
 import dev.praetor.gossip.Member;
 import dev.praetor.gossip.cluster.PraetorTag;
 import dev.praetor.model.catalog.ConnectProxyConfigBuilder;
@@ -26,6 +25,7 @@ import dev.praetor.model.maintenance.MaintenanceUpdate;
 import dev.praetor.model.request.DeregisterRequest;
 import dev.praetor.model.request.NodeSpecificRequest;
 import dev.praetor.protocol.CatalogMethods;
+import dev.praetor.rpc.NotLeaderException;
 import dev.praetor.server.FakeGossip;
 import dev.praetor.server.ServerRelease;
 import dev.praetor.server.TestCluster;

@@ -1,4 +1,4 @@
-package dev.praetor.server.route;
+package dev.praetor.rpc.delivery;
 
 import dev.praetor.base.reply.Reply;
 import dev.praetor.protocol.Method;

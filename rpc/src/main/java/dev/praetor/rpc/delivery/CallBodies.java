@@ -1,4 +1,4 @@
-package dev.praetor.server.route;
+package dev.praetor.rpc.delivery;
 
 import dev.praetor.model.wire.Codec;
 import dev.praetor.model.wire.DecodeBudget;
@@ -54,8 +54,12 @@ public final class CallBodies {
         return decode(body, codec, DecodeBudget.forResponse());
     }
 
-    /** @throws dev.praetor.base.memory.MemoryLimitException if decoding needs more memory than the budget allows */
-    static <T> T decode(byte[] body, Codec<T> codec, DecodeBudget budget) {
+    /**
+     * Decodes a body within a budget.
+     *
+     * @throws dev.praetor.base.memory.MemoryLimitException if decoding needs more memory than the budget allows
+     */
+    public static <T> T decode(byte[] body, Codec<T> codec, DecodeBudget budget) {
         return new MsgpackReader(body, budget).value(codec, codec.zero());
     }
 }

@@ -1,14 +1,14 @@
-package dev.praetor.server.route;
+package dev.praetor.rpc.delivery;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Timers;
-import dev.praetor.consensus.NotLeaderException;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.TryAgainException;
+import dev.praetor.rpc.NotLeaderException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 

@@ -1,4 +1,4 @@
-package dev.praetor.server.route;
+package dev.praetor.rpc.delivery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

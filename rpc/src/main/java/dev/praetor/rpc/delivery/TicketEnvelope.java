@@ -1,4 +1,4 @@
-package dev.praetor.server.route;
+package dev.praetor.rpc.delivery;
 
 import dev.praetor.model.request.Ticket;
 import java.nio.ByteBuffer;
@@ -7,7 +7,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** Carries a ticket in an RPC request, as the map {@code {"PraetorTicket": BYTES, "Request": BODY}}. */
-final class TicketEnvelope {
+public final class TicketEnvelope {
 
     /** A map of two entries, the first key, and the header of a 25-byte string. */
     private static final byte[] HEAD = "\u0082\u00adPraetorTicket\u00b9".getBytes(StandardCharsets.ISO_8859_1);
@@ -30,7 +30,7 @@ final class TicketEnvelope {
     }
 
     /** Returns null if the request has no envelope. */
-    static @Nullable Ticket ticket(byte[] request) {
+    public static @Nullable Ticket ticket(byte[] request) {
         if (request.length <= BODY_OFFSET || !Arrays.equals(request, 0, HEAD.length, HEAD, 0, HEAD.length)) {
             return null;
         }
@@ -38,7 +38,7 @@ final class TicketEnvelope {
         return new Ticket(in.getLong(), in.getLong(), in.getLong(), in.get() != 0);
     }
 
-    static byte[] body(byte[] wrapped) {
+    public static byte[] body(byte[] wrapped) {
         return Arrays.copyOfRange(wrapped, BODY_OFFSET, wrapped.length);
     }
 }

@@ -1,6 +1,6 @@
-package dev.praetor.consensus;
+package dev.praetor.rpc;
 
-/** Thrown when this member is not the leader. The request had no effect and can be sent to the leader. */
+/** Thrown when this server is not the leader. The request had no effect and can be sent to the leader. */
 public final class NotLeaderException extends RuntimeException {
 
     private static final long serialVersionUID = 1;

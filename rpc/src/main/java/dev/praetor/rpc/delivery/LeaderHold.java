@@ -1,14 +1,13 @@
-package dev.praetor.server.route;
+package dev.praetor.rpc.delivery;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Timers;
-import dev.praetor.consensus.Leadership;
-import dev.praetor.consensus.NotLeaderException;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.TryAgainException;
+import dev.praetor.rpc.NotLeaderException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -119,12 +118,12 @@ public final class LeaderHold {
         return closed;
     }
 
-    /** Called when leadership changes; see {@link dev.praetor.consensus.Consensus#onLeadership}. */
-    public void leadership(Leadership leadership) {
+    /** Called when the leader changes. {@code hasLeader} is whether this server knows one. */
+    public void leadership(boolean isLeader, boolean hasLeader) {
         List<HeldCall<?>> released = new ArrayList<>();
         synchronized (this) {
-            leading = leadership.leading();
-            leaderKnown = leadership.leading() || !leadership.leaderId().isEmpty();
+            leading = isLeader;
+            leaderKnown = isLeader || hasLeader;
             leaderSeen |= leaderKnown;
             hasLed |= leading;
             for (HeldCall<?> call : parked) {
@@ -144,7 +143,7 @@ public final class LeaderHold {
         this.bypassed = bypassed;
     }
 
-    boolean isBypassed() {
+    public boolean isBypassed() {
         return bypassed;
     }
 
@@ -177,7 +176,7 @@ public final class LeaderHold {
     }
 
     /** Returns a reply that fails after a delay. */
-    <T> Reply<T> failAfter(Duration delay, RpcException error) {
+    public <T> Reply<T> failAfter(Duration delay, RpcException error) {
         PendingReply<T> reply = new PendingReply<>();
         timers.schedule(delay, () -> executor.execute(() -> reply.fail(error)));
         return reply;

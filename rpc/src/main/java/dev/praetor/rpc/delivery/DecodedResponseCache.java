@@ -1,4 +1,4 @@
-package dev.praetor.server.route;
+package dev.praetor.rpc.delivery;
 
 import dev.praetor.base.memory.BoundedCache;
 import dev.praetor.model.request.CatalogResponse;

@@ -1,4 +1,4 @@
-package dev.praetor.server.route;
+package dev.praetor.rpc.delivery;
 
 import dev.praetor.model.request.AddressedWrite;
 import dev.praetor.model.wire.Codec;
@@ -13,7 +13,7 @@ import java.util.Arrays;
  * responses to writes, such as a boolean, have no room for another field. A server uses the envelope only if the
  * request asks for it, and a caller accepts responses without it.
  */
-final class IndexEnvelope {
+public final class IndexEnvelope {
 
     /** A map of two entries, the first key, and the marker of a 64-bit unsigned integer. */
     private static final byte[] HEAD = "\u0082\u00acPraetorIndex\u00cf".getBytes(StandardCharsets.ISO_8859_1);
@@ -23,11 +23,11 @@ final class IndexEnvelope {
 
     private IndexEnvelope() {}
 
-    static boolean isRequestedBy(Object request) {
+    public static boolean isRequestedBy(Object request) {
         return request instanceof AddressedWrite write && write.writeRequest().reportIndex() != null;
     }
 
-    static byte[] wrap(@Unsigned long index, byte[] body) {
+    public static byte[] wrap(@Unsigned long index, byte[] body) {
         return ByteBuffer.allocate(BODY_OFFSET + body.length)
                 .put(HEAD)
                 .putLong(index)

@@ -1,4 +1,4 @@
-package dev.praetor.server.route;
+package dev.praetor.rpc.delivery;
 
 import dev.praetor.base.memory.MemoryLimitException;
 import dev.praetor.base.reply.Outcome;
@@ -124,7 +124,7 @@ public final class ServerClient {
      *
      * @param onMove gets the request, with the time that a blocking query has left
      */
-    <Q, R> Reply<RpcResponse<R>> callOr(
+    public <Q, R> Reply<RpcResponse<R>> callOr(
             Method<Q, R> method, Q request, Caller caller, @Nullable Function<Q, Reply<RpcResponse<R>>> onMove) {
         ServerAddress server;
         try {

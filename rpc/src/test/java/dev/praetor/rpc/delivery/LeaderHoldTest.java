@@ -1,4 +1,4 @@
-package dev.praetor.server.route;
+package dev.praetor.rpc.delivery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,8 +7,7 @@ import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.ManualTimers;
-import dev.praetor.consensus.Leadership;
-import dev.praetor.consensus.NotLeaderException;
+import dev.praetor.rpc.NotLeaderException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,10 +16,6 @@ import org.junit.jupiter.api.Test;
 
 /** Covers semantics.md 1.1 and 1.2. */
 class LeaderHoldTest {
-
-    private static final Leadership NONE = new Leadership(0, "", false);
-    private static final Leadership LEADING = new Leadership(1, "me", true);
-    private static final Leadership FOLLOWING = new Leadership(1, "other", false);
 
     private final ManualTimers timers = new ManualTimers(new ManualClock());
     private final LeaderHold hold =
@@ -47,7 +42,7 @@ class LeaderHoldTest {
 
     @Test
     void callsImmediatelyOnLeader() {
-        hold.leadership(LEADING);
+        hold.leadership(true, true);
         call(false);
         assertThat(outcomes).containsExactly(new Outcome.Success<>("done"));
         assertThat(timers.waiting()).isZero();
@@ -55,11 +50,11 @@ class LeaderHoldTest {
 
     @Test
     void holdsACallUntilTheElection() {
-        hold.leadership(NONE);
+        hold.leadership(false, false);
         call(false);
         timers.advance(Duration.ofSeconds(6));
         assertThat(outcomes).isEmpty();
-        hold.leadership(LEADING);
+        hold.leadership(true, true);
         assertThat(outcomes).containsExactly(new Outcome.Success<>("done"));
         assertThat(timers.waiting()).isZero();
         assertThat(hold.parked()).isZero();
@@ -73,7 +68,7 @@ class LeaderHoldTest {
         timers.advance(Duration.ofMillis(1));
         assertThat(failure()).isEqualTo("No cluster leader");
         assertThat(hold.parked()).isZero();
-        hold.leadership(LEADING);
+        hold.leadership(true, true);
         assertThat(attempts).isZero();
     }
 
@@ -81,16 +76,16 @@ class LeaderHoldTest {
     void staleReadOnlyRequiresHavingSeenALeader() {
         call(true);
         assertThat(outcomes).isEmpty();
-        hold.leadership(FOLLOWING);
+        hold.leadership(false, true);
         assertThat(outcomes).hasSize(1);
-        hold.leadership(NONE);
+        hold.leadership(false, false);
         call(true);
         assertThat(outcomes).hasSize(2);
     }
 
     @Test
     void retriesWithBackoffAfterNotLeaderError() {
-        hold.leadership(LEADING);
+        hold.leadership(true, true);
         call(false, "deposed", "deposed");
         assertThat(outcomes).isEmpty();
         timers.advance(Duration.ofSeconds(1));
@@ -101,7 +96,7 @@ class LeaderHoldTest {
 
     @Test
     void stopsTryingAtTheDeadline() {
-        hold.leadership(LEADING);
+        hold.leadership(true, true);
         call(false, new String[1000]);
         timers.advance(Duration.ofSeconds(8));
         assertThat(failure()).isEqualTo("No cluster leader");
@@ -110,7 +105,7 @@ class LeaderHoldTest {
 
     @Test
     void theDeadlineDoesNotEndARunningCall() {
-        hold.leadership(LEADING);
+        hold.leadership(true, true);
         PendingReply<String> slow = new PendingReply<>();
         hold.call(false, () -> slow).whenDone(outcomes::add);
         timers.advance(Duration.ofMinutes(1));
@@ -124,13 +119,13 @@ class LeaderHoldTest {
         call(false).cancel();
         assertThat(hold.parked()).isZero();
         assertThat(timers.waiting()).isZero();
-        hold.leadership(LEADING);
+        hold.leadership(true, true);
         assertThat(attempts).isZero();
     }
 
     @Test
     void cancellingReachesTheRunningCall() {
-        hold.leadership(LEADING);
+        hold.leadership(true, true);
         List<String> cancelled = new ArrayList<>();
         PendingReply<String> running = new PendingReply<>(() -> cancelled.add("yes"));
         hold.call(false, () -> running).cancel();

@@ -1,7 +1,8 @@
-package dev.praetor.server.route;
+package dev.praetor.rpc.delivery;
 
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.acl.ACLTokenGetRequest;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.error.Obstacle;
@@ -25,7 +26,6 @@ import dev.praetor.rpc.ServerAddress;
 import dev.praetor.rpc.select.Condition;
 import dev.praetor.rpc.select.Probe;
 import dev.praetor.rpc.select.Rejection;
-import dev.praetor.state.acl.Builtin;
 import java.time.Duration;
 
 /**
@@ -106,7 +106,7 @@ public final class ServerProbe implements Probe {
         // An agent need not know the primary datacenter. A server forwards this request if it resolves tokens there.
         QueryOptions stale = new QueryOptionsBuilder().allowStale(true).build();
         var request = new ACLTokenGetRequest(
-                Builtin.ANONYMOUS_SECRET, ACLTokenGetRequest.SECRET, false, server.datacenter(), stale);
+                ACLToken.ANONYMOUS_SECRET, ACLTokenGetRequest.SECRET, false, server.datacenter(), stale);
         return getsThrough(call(server, AclMethods.TOKEN_READ, request));
     }
 
