@@ -303,7 +303,7 @@
     <test.excluded>slow</test.excluded>
     <!--
       A test that hangs times out with a thread dump. Tests run on a separate thread, because a blocking socket read cannot be interrupted.
-      The extension, in build/test-support, sets Awaitility's default timeout.
+      The extensions, in build/test-support, set Awaitility's default timeout and track the processes that tests start.
     -->
     <test.junit>
       junit.jupiter.execution.timeout.threaddump.enabled=true

@@ -10,7 +10,7 @@
   </parent>
   <artifactId>praetor-test-support</artifactId>
   <name>Praetor build: test support</name>
-  <description>Seeds, free ports and default timeouts for the tests of every module. Not shipped.</description>
+  <description>Seeds, free ports, default timeouts and process tracking for the tests of every module. Not shipped.</description>
   <properties>
     <!-- The tests of the Java client use it too. -->
     <maven.compiler.release>17</maven.compiler.release>
