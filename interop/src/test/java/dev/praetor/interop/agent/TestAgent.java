@@ -1,6 +1,5 @@
 package dev.praetor.interop.agent;
 
-import dev.praetor.build.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -10,32 +9,20 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 
-/** An agent process on free loopback ports. Closing it kills the process. Owned by the test thread. */
-public final class TestAgent implements AutoCloseable {
+/** An agent process on free loopback ports. It is killed when it is closed, or else when its test class ends. Owned by the test thread. */
+public final class TestAgent extends AgentProcess {
 
     private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
     private static final HttpClient HTTP =
             HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(5)).build();
 
-    private final Process process;
-    private final Path log;
-    private final int httpPort;
-    private final int lanPort;
-    private final int wanPort;
-
-    private TestAgent(Process process, Path log, int httpPort, int lanPort, int wanPort) {
-        this.process = process;
-        this.log = log;
-        this.httpPort = httpPort;
-        this.lanPort = lanPort;
-        this.wanPort = wanPort;
+    private TestAgent(Path logFile) {
+        super(logFile, freePorts("http", "server", "serf_lan", "serf_wan"), Duration.ofSeconds(30));
     }
 
     /** Starts {@code agent -dev} and waits until it has a leader. */
@@ -55,11 +42,7 @@ public final class TestAgent implements AutoCloseable {
 
     /** Like {@link #dev(Path)}, with additional flags and environment variables. */
     public static TestAgent dev(Path directory, List<String> flags, Map<String, String> environment) {
-        List<String> all = new ArrayList<>(List.of("-dev"));
-        all.addAll(flags);
-        TestAgent agent = launch(Executable.path(), directory, all, true, environment);
-        agent.awaitLeader();
-        return agent;
+        return launch(directory, prepend(flags, "-dev"), environment).awaitLeader();
     }
 
     /** Starts one durable server that keeps its data in {@code directory/data}, and waits until it has a leader. */
@@ -69,10 +52,14 @@ public final class TestAgent implements AutoCloseable {
 
     /** Like {@link #durable(Path)}, with additional flags. */
     public static TestAgent durable(Path directory, List<String> flags) {
-        List<String> all = new ArrayList<>(List.of(
-                "-server", "-bootstrap", "-data-dir", directory.resolve("data").toString()));
-        all.addAll(flags);
-        return start(directory, all);
+        return start(
+                directory,
+                prepend(
+                        flags,
+                        "-server",
+                        "-bootstrap",
+                        "-data-dir",
+                        directory.resolve("data").toString()));
     }
 
     /** Starts an agent with additional flags and waits until it has a leader. */
@@ -82,16 +69,13 @@ public final class TestAgent implements AutoCloseable {
 
     /** Starts an agent from another executable, such as a link to the launcher. */
     public static TestAgent start(String executable, Path directory, List<String> flags) {
-        TestAgent agent = launch(executable, directory, flags);
-        agent.awaitLeader();
-        return agent;
+        return launch(executable, directory, flags).awaitLeader();
     }
 
     /** Starts an agent of a real Consul and waits until it has a leader. */
     public static TestAgent start(RealConsul consul, Path directory, List<String> flags) {
-        TestAgent agent = launch(consul.executable(), directory, flags, consul.hasGrpcTls(), Map.of());
-        agent.awaitLeader();
-        return agent;
+        return launch(consul.executable(), directory, flags, consul.hasGrpcTls(), Map.of())
+                .awaitLeader();
     }
 
     /** Starts an agent and returns at once. */
@@ -113,9 +97,7 @@ public final class TestAgent implements AutoCloseable {
     /** Like {@link #start(Path, List)}, with a maximum heap size such as {@code 128m}. */
     public static TestAgent withHeap(String size, Path directory, List<String> flags) {
         String options = System.getenv().getOrDefault("PRAETOR_JAVA_OPTIONS", "") + " -Xmx" + size;
-        TestAgent agent = launch(Executable.path(), directory, flags, true, Map.of("PRAETOR_JAVA_OPTIONS", options));
-        agent.awaitLeader();
-        return agent;
+        return launch(directory, flags, Map.of("PRAETOR_JAVA_OPTIONS", options)).awaitLeader();
     }
 
     private static TestAgent launch(
@@ -134,75 +116,64 @@ public final class TestAgent implements AutoCloseable {
             List<String> flags,
             boolean hasGrpcTls,
             Map<String, String> environment) {
-        List<Integer> ports = Ports.free(4);
         try {
+            TestAgent agent = new TestAgent(Files.createTempFile(directory, "agent", ".log"));
             Path configuration = Files.createTempFile(directory, "agent", ".json");
             Files.writeString(configuration, """
                 {%s "bind_addr": "127.0.0.1", "client_addr": "127.0.0.1",
                  "performance": {"raft_multiplier": 1}, "disable_update_check": true,
-                 "ports": {"http": %d, "server": %d, "serf_lan": %d, "serf_wan": %d,
-                           "dns": -1, "grpc": -1%s}}
+                 "ports": {%s, "dns": -1, "grpc": -1%s}}
                 """.formatted(
-                            nameSetting,
-                            ports.get(0),
-                            ports.get(1),
-                            ports.get(2),
-                            ports.get(3),
-                            hasGrpcTls ? ", \"grpc_tls\": -1" : ""));
-            Path log = Files.createTempFile(directory, "agent", ".log");
-            List<String> command = new ArrayList<>(executable);
-            command.addAll(List.of("agent", "-config-file", configuration.toString()));
-            command.addAll(flags);
-            ProcessBuilder builder =
-                    new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
-            builder.environment().putAll(environment);
-            return new TestAgent(builder.start(), log, ports.get(0), ports.get(2), ports.get(3));
+                            nameSetting, agent.formatPorts("\"%s\": %d"), hasGrpcTls ? ", \"grpc_tls\": -1" : ""));
+            agent.startProcess(executable, prepend(flags, "-config-file", configuration.toString()), environment);
+            return agent;
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
     }
 
     /** Waits until the agent has a leader and its own service is in the catalog. */
-    public void awaitLeader() {
+    public TestAgent awaitLeader() {
         try {
             Awaitility.await()
                     .atMost(START_TIMEOUT)
                     .ignoreExceptions()
-                    .until(() -> !process.isAlive()
+                    .until(() -> !isAlive()
                             || get("/v1/status/leader").body().contains(":")
                                     && get("/v1/catalog/service/consul").body().contains("\"consul\""));
         } catch (ConditionTimeoutException late) {
             close();
-            throw new IllegalStateException("the agent has no leader; its log:\n" + log(), late);
+            throw new IllegalStateException("the agent at " + url() + " has no leader", late);
         }
-        if (!process.isAlive()) {
-            throw new IllegalStateException(
-                    "the agent exited with status " + process.exitValue() + "; its log:\n" + log());
+        if (!isAlive()) {
+            throw new IllegalStateException("the agent exited with status " + awaitExit() + "; its log:\n" + log());
         }
+        return this;
     }
 
     public int httpPort() {
-        return httpPort;
+        return port("http");
     }
 
     /** Returns the LAN join address. */
     public String lanAddress() {
-        return "127.0.0.1:" + lanPort;
+        return "127.0.0.1:" + port("serf_lan");
     }
 
     /** Returns the WAN join address. */
     public String wanAddress() {
-        return "127.0.0.1:" + wanPort;
+        return "127.0.0.1:" + port("serf_wan");
     }
 
     /** {@code http://127.0.0.1:port}. */
     public String url() {
-        return "http://127.0.0.1:" + httpPort;
+        return "http://127.0.0.1:" + httpPort();
     }
 
     /** Returns the environment variables that point the CLI and clients at this agent. */
     public Map<String, String> environment() {
-        return Map.of("CONSUL_HTTP_ADDR", url(), "CONSUL_HOST", "127.0.0.1", "CONSUL_PORT", Integer.toString(httpPort));
+        return Map.of(
+                "CONSUL_HTTP_ADDR", url(), "CONSUL_HOST", "127.0.0.1", "CONSUL_PORT", Integer.toString(httpPort()));
     }
 
     public HttpResponse<String> get(String path) {
@@ -233,51 +204,6 @@ public final class TestAgent implements AutoCloseable {
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException(interrupted);
-        }
-    }
-
-    public Process process() {
-        return process;
-    }
-
-    /** Returns the agent's output so far. */
-    public String log() {
-        try {
-            return Files.readString(log);
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
-        }
-    }
-
-    /** kill -9: the launcher has replaced itself with the JVM, so the process is the agent. */
-    public void kill() {
-        process.destroyForcibly();
-        awaitExit();
-    }
-
-    /** Sends SIGTERM and returns the exit status. */
-    public int terminate() {
-        process.destroy();
-        return awaitExit();
-    }
-
-    /** Waits for the process to exit and returns its status. */
-    public int awaitExit() {
-        try {
-            if (!process.waitFor(30, TimeUnit.SECONDS)) {
-                throw new IllegalStateException("the agent did not exit; its log:\n" + log());
-            }
-            return process.exitValue();
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException(interrupted);
-        }
-    }
-
-    @Override
-    public void close() {
-        if (process.isAlive()) {
-            kill();
         }
     }
 }

@@ -1,30 +1,26 @@
 package dev.praetor.interop.golden;
 
+import dev.praetor.interop.agent.AgentProcess;
 import dev.praetor.interop.warm.WarmAgents;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** A restartable agent in a scenario. Owned by {@link Agents}. */
-final class Agent implements AutoCloseable {
+final class Agent extends AgentProcess {
 
     private static final long START_NANOS = 40_000_000_000L;
-    private static final int EXIT_TIMEOUT_SECONDS = 20;
 
     private final Path executable;
-    private final Path directory;
     private final AgentSettings settings;
     private final Map<String, String> environment;
     private final @Nullable WarmAgents pool;
-    private BooleanSupplier alive = () -> false;
-    private Runnable stop = () -> {};
+    private volatile WarmAgents.@Nullable Running warm;
 
     /**
      * Creates the agent without starting it. Its files go in {@code directory}.
@@ -37,9 +33,13 @@ final class Agent implements AutoCloseable {
             AgentSettings settings,
             Map<String, String> environment,
             @Nullable WarmAgents pool) {
+        // Scenarios refer to the first agent's log by this name.
+        super(
+                directory.resolve(settings.name().equals(Agents.FIRST) ? "log" : settings.name() + ".log"),
+                settings.ports(),
+                Duration.ofSeconds(20));
         this.pool = pool;
         this.executable = executable;
-        this.directory = directory;
         this.settings = settings;
         this.environment = environment;
     }
@@ -47,56 +47,31 @@ final class Agent implements AutoCloseable {
     /** Starts the agent. If {@code ready} is set, waits until the agent has a leader and appears in the catalog. */
     void start(boolean ready) throws IOException, InterruptedException {
         Files.writeString(settings.file(), Json.write(settings.values()));
-        List<String> arguments = new ArrayList<>(List.of("agent"));
-        if (!settings.persistent()) {
-            arguments.add("-dev");
-        }
-        arguments.addAll(List.of("-config-file", settings.file().toString()));
+        List<String> flags = new ArrayList<>(settings.persistent() ? List.of() : List.of("-dev"));
+        flags.addAll(List.of("-config-file", settings.file().toString()));
         if (pool == null) {
-            startProcess(arguments);
+            startProcess(List.of(executable.toString()), flags, environment);
         } else {
-            WarmAgents.Running running = pool.start(arguments, log());
-            alive = () -> !running.status().isDone();
-            stop = running::stop;
+            flags.addFirst("agent");
+            warm = pool.start(flags, logFile);
         }
-        if (!ready) {
-            return;
-        }
-        try {
+        if (ready) {
             awaitReady();
-        } catch (IOException | InterruptedException | RuntimeException e) {
-            close();
-            throw e;
         }
     }
 
-    private void startProcess(List<String> arguments) throws IOException {
-        List<String> command = new ArrayList<>(List.of(executable.toString()));
-        command.addAll(arguments);
-        ProcessBuilder builder = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectInput(Path.of("/dev/null").toFile())
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()));
-        builder.environment().putAll(environment);
-        Process process = builder.start();
-        alive = process::isAlive;
-        stop = () -> process.destroyForcibly()
-                .onExit()
-                .orTimeout(EXIT_TIMEOUT_SECONDS, TimeUnit.SECONDS)
-                .join();
-    }
-
-    private Path log() {
-        // Scenarios refer to the first agent's log by this name.
-        return directory.resolve(settings.name().equals(Agents.FIRST) ? "log" : settings.name() + ".log");
+    @Override
+    public boolean isAlive() {
+        WarmAgents.Running running = warm;
+        return running == null ? super.isAlive() : !running.status().isDone();
     }
 
     private void awaitReady() throws IOException, InterruptedException {
         long end = System.nanoTime() + START_NANOS;
         while (!isReady()) {
-            if (!alive.getAsBoolean() || System.nanoTime() > end) {
+            if (!isAlive() || System.nanoTime() > end) {
                 close();
-                throw new IOException("the agent " + settings.name() + " did not start:\n" + Files.readString(log()));
+                throw new IOException("the agent " + settings.name() + " did not start");
             }
             Thread.sleep(50);
         }
@@ -129,15 +104,14 @@ final class Agent implements AutoCloseable {
         return token == null ? Map.of() : Map.of("X-Consul-Token", token);
     }
 
-    int port(String name) {
-        return Objects.requireNonNull(settings.ports().get(name), name);
-    }
-
     /** Kills the process, or stops a warm agent. Idempotent. */
     @Override
     public void close() {
-        Runnable once = stop;
-        stop = () -> {};
-        once.run();
+        WarmAgents.Running running = warm;
+        warm = null;
+        if (running != null) {
+            running.stop();
+        }
+        kill();
     }
 }

@@ -2,29 +2,23 @@ package dev.praetor.interop.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.praetor.build.Ports;
+import dev.praetor.interop.agent.AgentProcess;
 import dev.praetor.interop.agent.ExternalProgram;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Name;
@@ -36,11 +30,9 @@ import org.xbill.DNS.Type;
  * A Consul or Praetor agent that keeps its ports and data across restarts. Requests carry the management token and are
  * thread-safe; the test thread owns the process.
  */
-final class Machine implements AutoCloseable {
+final class Machine extends AgentProcess {
     static final String TOKEN = "11111111-1111-1111-1111-111111111111";
 
-    private static final List<String> PORTS =
-            List.of("http", "dns", "server", "serf_lan", "serf_wan", "grpc", "grpc_tls");
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -48,17 +40,19 @@ final class Machine implements AutoCloseable {
     private final String executable;
     private final String name;
     private final Path directory;
-    private final List<Integer> ports = Ports.free(PORTS.size());
     private final List<String> flags = new ArrayList<>();
-    private volatile @Nullable Process process;
 
     Machine(String executable, String name, Path directory) {
+        super(
+                directory.resolve(name + ".log"),
+                freePorts("http", "dns", "server", "serf_lan", "serf_wan", "grpc", "grpc_tls"),
+                TIMEOUT);
         this.executable = executable;
         this.name = name;
         this.directory = directory;
         flags.addAll(List.of("-node=" + name, "-bind=127.0.0.1", "-data-dir=" + directory.resolve(name)));
         configure("disable_update_check = true");
-        PORTS.forEach(port -> configure("ports { %s = %d }".formatted(port, port(port))));
+        configure("ports { " + formatPorts("%s = %d") + " }");
     }
 
     /** Adds HCL for the next start. Later settings override earlier ones. */
@@ -71,27 +65,12 @@ final class Machine implements AutoCloseable {
 
     /** Starts the process and returns at once. */
     Machine start() {
-        List<String> command = new ArrayList<>(List.of(executable, "agent"));
-        command.addAll(flags);
-        try {
-            process = new ProcessBuilder(command)
-                    .directory(directory.toFile())
-                    .redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.appendTo(logFile().toFile()))
-                    .start();
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
-        }
+        startProcess(List.of(executable), flags, Map.of());
         return this;
     }
 
     String name() {
         return name;
-    }
-
-    /** @param kind a key of the {@code ports} block */
-    int port(String kind) {
-        return ports.get(PORTS.indexOf(kind));
     }
 
     String address(String kind) {
@@ -166,58 +145,12 @@ final class Machine implements AutoCloseable {
     }
 
     boolean isRunning() {
-        Process current = process;
-        return current != null && current.isAlive();
-    }
-
-    /** Sends a signal, such as {@code STOP}. */
-    void signal(String signal) {
-        ExternalProgram.run(
-                directory,
-                Map.of(),
-                "sh",
-                "-c",
-                "kill -" + signal + " " + Objects.requireNonNull(process).pid());
+        return isAlive();
     }
 
     /** Runs {@code leave}, and waits for the process to exit. */
     void leave() {
         run("leave").assertSuccess();
         awaitExit();
-    }
-
-    int awaitExit() {
-        return Objects.requireNonNull(process)
-                .onExit()
-                .orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
-                .join()
-                .exitValue();
-    }
-
-    /** Returns the output of all starts. */
-    String log() {
-        try {
-            return Files.exists(logFile()) ? new String(Files.readAllBytes(logFile()), StandardCharsets.UTF_8) : "";
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
-        }
-    }
-
-    private Path logFile() {
-        return directory.resolve(name + ".log");
-    }
-
-    /** Sends SIGKILL. Idempotent. */
-    void kill() {
-        Process current = process;
-        if (current != null) {
-            current.destroyForcibly();
-            awaitExit();
-        }
-    }
-
-    @Override
-    public void close() {
-        kill();
     }
 }

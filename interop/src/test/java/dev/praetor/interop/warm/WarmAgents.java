@@ -1,6 +1,7 @@
 package dev.praetor.interop.warm;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.praetor.build.TestProcesses;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -85,7 +86,10 @@ public final class WarmAgents implements AutoCloseable {
     /** Starts an agent without waiting for it. The arguments begin with {@code agent}, and its paths must be absolute. */
     public Running start(List<String> arguments, Path log) throws IOException {
         WarmJvm jvm = acquire();
-        return new Running(jvm, jvm.run(new Invocation(arguments, Map.of(), Path.of("/dev/null"), log, log)));
+        CompletableFuture<Integer> status =
+                jvm.run(new Invocation(arguments, Map.of(), Path.of("/dev/null"), log, log));
+        TestProcesses.add(log, String.join(" ", arguments), () -> !status.isDone(), jvm::close);
+        return new Running(jvm, status);
     }
 
     private synchronized WarmJvm acquire() throws IOException {

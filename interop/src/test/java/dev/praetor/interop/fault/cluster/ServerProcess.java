@@ -1,23 +1,21 @@
 package dev.praetor.interop.fault.cluster;
 
+import dev.praetor.interop.agent.AgentProcess;
 import dev.praetor.interop.agent.Executable;
 import java.io.Closeable;
-import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,9 +23,8 @@ import org.jspecify.annotations.Nullable;
  * One durable server, run as a process of the packaged binary and tracked across restarts. Signals only the process
  * that it started. Owned by the fault thread.
  */
-public final class ServerProcess implements Closeable {
+public final class ServerProcess extends AgentProcess implements Closeable {
 
-    private static final long STOP_LIMIT_SECONDS = 60;
     private static final Pattern BYTES_SENT = Pattern.compile("bytes_sent:(\\d+)");
 
     private final String name;
@@ -37,7 +34,6 @@ public final class ServerProcess implements Closeable {
     private final List<String> flags;
     private final int raftMultiplier;
     private final Map<String, String> environment;
-    private @Nullable Process process;
     private boolean paused;
     private int starts;
 
@@ -54,6 +50,7 @@ public final class ServerProcess implements Closeable {
             List<String> flags,
             int raftMultiplier,
             Map<String, String> environment) {
+        super(directory.resolve("log"), host.ports(), Duration.ofSeconds(60));
         this.name = name;
         this.directory = directory;
         this.host = host;
@@ -78,12 +75,12 @@ public final class ServerProcess implements Closeable {
 
     /** Returns the address as {@code status/leader} reports it. */
     public String serverAddress() {
-        return host.address() + ":" + host.ports().get("server");
+        return host.address() + ":" + port("server");
     }
 
     /** Returns the LAN gossip address. */
     public String serfAddress() {
-        return host.address() + ":" + host.ports().get("serf_lan");
+        return host.address() + ":" + port("serf_lan");
     }
 
     public SocketAddress http() {
@@ -128,10 +125,6 @@ public final class ServerProcess implements Closeable {
             return;
         }
         Path configuration = directory.resolve("agent.json");
-        String ports = host.ports().entrySet().stream()
-                .map(port -> "\"" + port.getKey() + "\": " + port.getValue())
-                .sorted()
-                .collect(Collectors.joining(", "));
         String tuning = raftMultiplier == Layout.UNTUNED ? "" : """
             "performance": {"raft_multiplier": %d, "rpc_hold_timeout": "2s"},
             "raft_snapshot_threshold": 2000, "raft_snapshot_interval": "5s", "raft_trailing_logs": 1000,
@@ -143,19 +136,14 @@ public final class ServerProcess implements Closeable {
              "addresses": {"http": "%s"}, "ports": {%s, "dns": %d, "grpc": -1, "grpc_tls": -1},
              %s"limits": {"http_max_conns_per_client": 1000}}
             """.formatted(
-                        name, host.address(), host.data(), host.httpSetting(), ports, dns, tuning));
-        List<String> command =
-                new ArrayList<>(List.of(Executable.path(), "agent", "-config-file", configuration.toString()));
-        command.addAll(flags);
-        ProcessBuilder builder = new ProcessBuilder(host.command(command));
-        builder.environment().putAll(environment);
-        if (faults != null) {
-            builder.environment().putAll(faults.environment());
-        }
+                        name, host.address(), host.data(), host.httpSetting(), formatPorts("\"%s\": %d"), dns, tuning));
+        Map<String, String> variables = new HashMap<>(environment);
+        faults().ifPresent(injected -> variables.putAll(injected.environment()));
+        startProcess(
+                host.command(List.of(Executable.path())),
+                prepend(flags, "-config-file", configuration.toString()),
+                variables);
         starts++;
-        process = builder.redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(logFile()))
-                .start();
         paused = false;
     }
 
@@ -166,82 +154,34 @@ public final class ServerProcess implements Closeable {
         return builder;
     }
 
-    private File logFile() {
-        return directory.resolve("log").toFile();
-    }
-
-    /** Returns the server's output across all restarts. */
-    public String log() throws IOException {
-        return logFile().exists() ? Files.readString(logFile().toPath()) : "";
-    }
-
     /** Returns the number of times the server was started. */
     public int starts() {
         return starts;
     }
 
-    public boolean isAlive() {
-        Process current = process;
-        return current != null && current.isAlive();
-    }
-
     /** Returns the exit status, or empty if the server is running or was never started. */
     public Optional<Integer> exitStatus() {
-        Process current = process;
-        return current == null || current.isAlive() ? Optional.empty() : Optional.of(current.exitValue());
+        return starts == 0 || isAlive()
+                ? Optional.empty()
+                : Optional.of(process().exitValue());
     }
 
     /** Sends SIGKILL without waiting. */
     public void sendKill() {
-        Objects.requireNonNull(process).destroyForcibly();
-    }
-
-    /** Sends SIGKILL and waits for the process to exit. */
-    public void kill() throws IOException {
-        Process current = process;
-        if (current != null) {
-            current.destroyForcibly();
-            Programs.waitFor(current);
-        }
-        paused = false;
-    }
-
-    /** Sends SIGTERM and waits for the process to exit. */
-    public void terminate() throws IOException {
-        Process current = process;
-        if (current == null) {
-            return;
-        }
-        current.destroy();
-        awaitExit();
-    }
-
-    /** Waits for the process to exit on its own, and returns its status. */
-    public int awaitExit() throws IOException {
-        Process current = process;
-        if (current == null) {
-            throw new IllegalStateException(name + " was never started");
-        }
-        try {
-            if (!current.waitFor(STOP_LIMIT_SECONDS, TimeUnit.SECONDS)) {
-                throw new IOException(name + " does not end; its log:\n" + log());
-            }
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted", interrupted);
-        }
-        return current.exitValue();
+        process().destroyForcibly();
     }
 
     /** Freezes the process with SIGSTOP. */
-    public void pause() throws IOException {
-        signal("STOP");
-        paused = true;
+    public void pause() {
+        if (isAlive()) {
+            signal("STOP");
+            paused = true;
+        }
     }
 
     /** Returns whether the kernel reports that the process is a stopped JVM, and not a wrapper around a running one. */
     public boolean isFrozen() {
-        Path entry = Path.of("/proc/" + Objects.requireNonNull(process).pid());
+        Path entry = Path.of("/proc/" + process().pid());
         try {
             // The process has the launcher's name, so only its executable identifies it.
             return Files.readSymbolicLink(entry.resolve("exe")).endsWith("java")
@@ -252,8 +192,8 @@ public final class ServerProcess implements Closeable {
     }
 
     /** Resumes a paused process with SIGCONT. */
-    public void resume() throws IOException {
-        if (paused) {
+    public void resume() {
+        if (paused && isAlive()) {
             signal("CONT");
             paused = false;
         }
@@ -286,7 +226,7 @@ public final class ServerProcess implements Closeable {
         if (!(host instanceof NamespaceHost namespace)) {
             throw new IllegalStateException(name + " shares its network with other processes");
         }
-        String port = ":" + host.ports().get("server");
+        String port = ":" + port("server");
         return namespace
                 .holder()
                 .run("ss", option, "--oneline", "--tcp", "--numeric", side, "=", port)
@@ -304,16 +244,13 @@ public final class ServerProcess implements Closeable {
         Programs.run(host.command(List.of("find", host.data().toString(), "-mindepth", "1", "-delete")));
     }
 
-    private void signal(String signal) throws IOException {
-        Process current = process;
-        if (current != null && current.isAlive()) {
-            Programs.run(List.of("kill", "-" + signal, Long.toString(current.pid())));
-        }
-    }
-
     @Override
-    public void close() throws IOException {
+    public void close() {
         kill();
-        host.close();
+        try {
+            host.close();
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
     }
 }
