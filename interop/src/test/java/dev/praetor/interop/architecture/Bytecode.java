@@ -31,6 +31,11 @@ final class Bytecode {
 
     private Bytecode() {}
 
+    static boolean hasConstant(JavaClass type, String value) {
+        return instructions(type)
+                .anyMatch(each -> each instanceof ConstantInstruction load && value.equals(load.constantValue()));
+    }
+
     /** Returns whether the class calls a method with a matching constant as the last argument. */
     static boolean passes(JavaClass type, Predicate<Object> constant, String... methods) {
         return hasPair(
