@@ -11,7 +11,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,11 +26,6 @@ class AclHeadersTest {
     static void start(@TempDir Path directory) {
         agent = DefaultDenyAgents.server(directory);
         DefaultDenyAgents.createToken(agent, UNPRIVILEGED, "key \"x\" { policy = \"read\" }");
-    }
-
-    @AfterAll
-    static void stop() {
-        agent.close();
     }
 
     @Test

@@ -14,7 +14,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -48,13 +47,6 @@ class AuditLogTest {
         assertThat(server.put("/v1/acl/token", "{\"SecretID\": \"" + OTHER + "\", \"Description\": \"guest\"}")
                         .statusCode())
                 .isEqualTo(200);
-    }
-
-    @AfterAll
-    static void stop() {
-        if (server != null) {
-            server.close();
-        }
     }
 
     private static Path file() throws IOException {

@@ -96,11 +96,9 @@ public final class EnrolledCluster implements AutoCloseable {
     public void start(String node) {
         TestAgent agent = launch(node);
         await().ignoreExceptions()
-                .failFast(() ->
-                        assertThat(agent.process().isAlive()).as(agent::log).isTrue())
+                .failFast(() -> assertThat(agent.isAlive()).as("%s runs", node).isTrue())
                 .untilAsserted(
                         () -> assertThat(agent.get(authorized("catalog/nodes")).body())
-                                .as(agent::log)
                                 .contains("\"Node\":\"" + node));
     }
 

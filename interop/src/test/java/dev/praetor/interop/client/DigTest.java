@@ -8,7 +8,6 @@ import dev.praetor.interop.agent.TestAgent;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -44,13 +43,6 @@ class DigTest {
     private static void register(String node, String address, String service) {
         String body = "{\"Node\":\"%s\",\"Address\":\"%s\",\"Service\":%s}".formatted(node, address, service);
         assertThat(agent.put("/v1/catalog/register", body).statusCode()).isEqualTo(200);
-    }
-
-    @AfterAll
-    static void stop() {
-        if (agent != null) {
-            agent.close();
-        }
     }
 
     @BeforeEach

@@ -6,7 +6,6 @@ import dev.praetor.interop.agent.ExternalProgram;
 import dev.praetor.interop.agent.TestAgent;
 import java.nio.file.Path;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,13 +26,6 @@ class GoProfilesTest {
     static void start() {
         ExternalProgram.require("go");
         agent = TestAgent.dev(directory);
-    }
-
-    @AfterAll
-    static void stop() {
-        if (agent != null) {
-            agent.close();
-        }
     }
 
     @ParameterizedTest

@@ -40,7 +40,7 @@ final class SecuredAgent implements AutoCloseable {
                     .until(() -> !admin.services().instances("consul").isEmpty());
         } catch (RuntimeException failure) {
             close();
-            throw new IllegalStateException("the agent did not start; its log:\n" + agent.log(), failure);
+            throw new IllegalStateException("the agent did not start", failure);
         }
     }
 

@@ -11,7 +11,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -46,13 +45,6 @@ class TutorialProgramsTest {
             awaitCatalog("/v1/health/service/" + CRASHED + "?passing", "\"" + CRASHED + "\"");
         } finally {
             crashed.destroyForcibly();
-        }
-    }
-
-    @AfterAll
-    static void stop() {
-        if (agent != null) {
-            agent.close();
         }
     }
 

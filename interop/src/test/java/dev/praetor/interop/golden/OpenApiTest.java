@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,11 +34,6 @@ final class OpenApiTest {
         agent.put("/v1/catalog/register", """
             {"Node": "n1", "Address": "127.0.0.3", "Service": {"Service": "web"}, "Check": {"Name": "disk"}}\
             """);
-    }
-
-    @AfterAll
-    static void stop() {
-        agent.close();
     }
 
     @Test

@@ -14,7 +14,6 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -50,11 +49,6 @@ final class TrialRecordsTest {
                 "{'Set': [{'Key': 'shop/db'}, {'Key': 'shop/secret'}], 'Canaries': [{'Node': 'app', 'ServiceID':"
                         + " 'edge'}]}");
         body(agent.delete("/v1/praetor/candidates?reason=rejected&id=" + ID));
-    }
-
-    @AfterAll
-    static void stop() {
-        agent.close();
     }
 
     @Test

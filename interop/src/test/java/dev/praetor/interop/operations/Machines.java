@@ -99,22 +99,6 @@ final class Machines implements AutoCloseable {
         return cluster.file(node, name);
     }
 
-    /** Returns the last lines of each agent's log. */
-    String logs() {
-        StringBuilder logs = new StringBuilder();
-        for (String node : Model.NODES) {
-            List<String> lines = cluster.agent(node)
-                    .log()
-                    .lines()
-                    .filter(line -> !line.contains("Check is now"))
-                    .toList();
-            lines.stream()
-                    .skip(Math.max(0, lines.size() - 15))
-                    .forEach(line -> logs.append("%s: %s%n".formatted(node, line)));
-        }
-        return logs.toString();
-    }
-
     @Override
     public void close() {
         cluster.close();

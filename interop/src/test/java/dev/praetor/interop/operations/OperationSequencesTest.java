@@ -97,16 +97,8 @@ final class OperationSequencesTest {
                     """
                     Seed %d failed at step %d: %s
                     Repeat these steps with -Dpraetor.operations.replay=%s
-                    %s
-
                     %s\
-                    """.formatted(
-                                    seed,
-                                    performed.size(),
-                                    failure.getMessage(),
-                                    file,
-                                    String.join("\n", performed),
-                                    machines.logs()),
+                    """.formatted(seed, performed.size(), failure.getMessage(), file, String.join("\n", performed)),
                     failure);
         }
     }

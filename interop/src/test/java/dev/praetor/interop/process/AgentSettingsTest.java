@@ -12,10 +12,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
-import java.util.stream.Stream;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -68,11 +65,6 @@ class AgentSettingsTest {
                 "-retry-join", server.lanAddress(),
                 "-hcl", ACL.formatted("default = \"" + ROOT + "\""),
                 "-hcl", settings);
-    }
-
-    @AfterAll
-    static void stop() {
-        Stream.of(client, server).filter(Objects::nonNull).forEach(TestAgent::close);
     }
 
     private static String compact(HttpResponse<String> response) {

@@ -15,11 +15,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -89,11 +86,6 @@ final class AgentlessApiTest {
             owned(put(leader, REGISTER, "{'Name':'ready'}"));
             owned(follower.get("/v1/agent/service/ready"));
         });
-    }
-
-    @AfterAll
-    static void stop() {
-        Stream.of(follower, leader).filter(Objects::nonNull).forEach(TestAgent::close);
     }
 
     private static HttpResponse<String> put(TestAgent agent, String path, String json) {

@@ -14,7 +14,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,11 +36,6 @@ final class ChildProcessSignalsTest {
     @BeforeAll
     static void startAgent() {
         agent = TestAgent.start(directory, List.of("-dev", "-enable-script-checks"));
-    }
-
-    @AfterAll
-    static void stopAgent() {
-        agent.close();
     }
 
     /** Starts a command without a terminal, as a service manager would. */

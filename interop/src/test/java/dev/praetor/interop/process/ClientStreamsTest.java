@@ -281,11 +281,11 @@ final class ClientStreamsTest {
         // One lookup opens no view.
         setDnsToken(client, DefaultDenyAgents.ROOT);
         assertThat(dns.addresses(web)).isEqualTo("10.0.0.1");
-        signal(server, "STOP");
+        server.signal("STOP");
         try {
             assertThat(dns.addresses(web)).isEqualTo("10.0.0.1");
         } finally {
-            signal(server, "CONT");
+            server.signal("CONT");
         }
         await().ignoreExceptions()
                 .until(() -> dns.addresses("db.service.consul").equals("NXDOMAIN"));
@@ -311,16 +311,6 @@ final class ClientStreamsTest {
                 .body()
                 .lines()
                 .anyMatch(line -> line.matches(name + " [1-9].*"));
-    }
-
-    static void signal(TestAgent agent, String name) throws IOException, InterruptedException {
-        assertThat(new ProcessBuilder(
-                                "sh",
-                                "-c",
-                                "kill -" + name + " " + agent.process().pid())
-                        .start()
-                        .waitFor())
-                .isZero();
     }
 
     @Tag("consul")

@@ -4,14 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.praetor.interop.agent.EnrolledCluster;
-import dev.praetor.interop.agent.ExternalProgram;
 import dev.praetor.interop.agent.TestAgent;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,7 +45,7 @@ final class DeadNodeCleanupTest {
             awaitRegistered(cluster);
 
             cluster.agent("killed").kill();
-            signal(cluster, "STOP");
+            cluster.agent("suspended").signal("STOP");
             await().untilAsserted(() ->
                     assertThat(cluster.get("health/state/critical")).contains("killed", "suspended"));
             reload(cluster, "0.3");
@@ -63,7 +61,7 @@ final class DeadNodeCleanupTest {
             assertThat(cluster.get("praetor/history?kind=node&name=killed&limit=1"))
                     .contains("\"Op\":\"delete\"", "\"Cause\":\"cluster\"");
 
-            signal(cluster, "CONT");
+            cluster.agent("suspended").signal("CONT");
             cluster.start("killed");
             awaitRegistered(cluster);
 
@@ -104,14 +102,5 @@ final class DeadNodeCleanupTest {
                             .contains("serfHealth", "service:web")
                             .doesNotContain("critical"));
         }
-    }
-
-    private void signal(EnrolledCluster cluster, String name) {
-        ExternalProgram.run(
-                directory,
-                Map.of(),
-                "sh",
-                "-c",
-                "kill -" + name + " " + cluster.agent("suspended").process().pid());
     }
 }

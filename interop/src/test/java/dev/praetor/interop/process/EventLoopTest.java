@@ -16,7 +16,6 @@ import java.util.stream.IntStream;
 import jdk.jfr.consumer.RecordedEvent;
 import jdk.jfr.consumer.RecordedMethod;
 import jdk.jfr.consumer.RecordingFile;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -67,11 +66,6 @@ final class EventLoopTest {
                 .mapToObj(operation::formatted)
                 .collect(Collectors.joining(",", "[", "]"));
         assertThat(agent.put("/v1/txn", operations).statusCode()).isEqualTo(200);
-    }
-
-    @AfterAll
-    static void stop() {
-        agent.close();
     }
 
     @ParameterizedTest

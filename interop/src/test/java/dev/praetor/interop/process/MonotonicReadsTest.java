@@ -239,11 +239,11 @@ final class MonotonicReadsTest {
     }
 
     private void freeze() throws IOException, InterruptedException {
-        ClientStreamsTest.signal(server, "STOP");
+        server.signal("STOP");
         try {
             resolveAll();
         } finally {
-            ClientStreamsTest.signal(server, "CONT");
+            server.signal("CONT");
         }
     }
 

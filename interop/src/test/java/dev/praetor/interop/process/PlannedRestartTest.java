@@ -124,12 +124,7 @@ final class PlannedRestartTest {
         }
         TestAgent gossiping = cluster.agent(GOSSIPING);
         assertThat(leave(gossiping.url())).isEqualTo("The agent is stopping for a restart\n");
-        ExternalProgram.run(
-                directory,
-                Map.of(),
-                "sh",
-                "-c",
-                "kill -s ALRM " + cluster.agent(BEATING).process().pid());
+        cluster.agent(BEATING).signal("ALRM");
         for (Socket watch : watches) {
             assertThat(response(watch))
                     .as(cluster.agent(EnrolledCluster.FIRST)::log)

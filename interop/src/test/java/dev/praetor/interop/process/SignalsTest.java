@@ -31,7 +31,7 @@ final class SignalsTest {
                             + " 1\\.000");
             awaitMetric(agent, "]\\[S] 'consul\\.api\\.http\\..*': Count: \\d+ .*Sum: [0-9.]+ LastUpdated: .*");
 
-            signal(agent, "HUP");
+            agent.signal("HUP");
             Awaitility.await()
                     .atMost(Duration.ofSeconds(60))
                     .until(() -> agent.log().contains("agent: Caught: signal=hangup"));
@@ -43,7 +43,7 @@ final class SignalsTest {
     @Test
     void handlesAHangupAsSoonAsItServesRequests() throws IOException, InterruptedException {
         try (TestAgent agent = TestAgent.start(underNohup(), directory, List.of("-dev"))) {
-            signal(agent, "HUP");
+            agent.signal("HUP");
 
             Awaitility.await()
                     .atMost(Duration.ofSeconds(60))
@@ -82,7 +82,7 @@ final class SignalsTest {
     @Test
     void ctrlCStopsADevAgent() throws IOException, InterruptedException {
         try (TestAgent agent = TestAgent.start(underNohup(), directory, List.of("-dev"))) {
-            signal(agent, "INT");
+            agent.signal("INT");
 
             assertThat(agent.awaitExit()).isEqualTo(1);
             assertThat(agent.log()).contains("agent: Caught: signal=interrupt");
@@ -99,19 +99,9 @@ final class SignalsTest {
                 .pollInterval(Duration.ofMillis(500))
                 .untilAsserted(() -> {
                     agent.get("/v1/status/leader");
-                    signal(agent, "USR1");
+                    agent.signal("USR1");
                     assertThat(agent.log()).containsPattern(pattern);
                 });
-    }
-
-    private static void signal(TestAgent agent, String name) throws IOException, InterruptedException {
-        assertThat(new ProcessBuilder(
-                                "kill",
-                                "-" + name,
-                                Long.toString(agent.process().pid()))
-                        .start()
-                        .waitFor())
-                .isZero();
     }
 
     private String underNohup() throws IOException {

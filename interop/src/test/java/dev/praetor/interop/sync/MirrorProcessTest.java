@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,11 +38,6 @@ final class MirrorProcessTest {
     static void start(@TempDir Path data) {
         ExternalProgram.require("curl");
         agent = TestAgent.dev(data);
-    }
-
-    @AfterAll
-    static void stop() {
-        agent.close();
     }
 
     @Test

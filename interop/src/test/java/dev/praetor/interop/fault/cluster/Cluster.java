@@ -314,8 +314,7 @@ public final class Cluster implements Closeable {
                     joinRequested = true;
                     requestJoin(selected);
                     if (!isWritableWithin(server, connection, limit)) {
-                        throw new IOException(server.name() + " accepts no write within " + limit + "; its log ends:\n"
-                                + logTail(server));
+                        throw new IOException(server.name() + " accepts no write within " + limit);
                     }
                 }
             }
@@ -333,8 +332,8 @@ public final class Cluster implements Closeable {
 
     private static void requireRunning(ServerProcess server) throws IOException {
         if (!server.isAlive()) {
-            throw new IOException(server.name() + " exited with status "
-                    + server.exitStatus().orElse(-1) + "; its log ends:\n" + logTail(server));
+            throw new IOException(
+                    server.name() + " exited with status " + server.exitStatus().orElse(-1));
         }
     }
 
@@ -409,11 +408,6 @@ public final class Cluster implements Closeable {
         } catch (IOException notYet) {
             return false;
         }
-    }
-
-    private static String logTail(ServerProcess server) throws IOException {
-        String log = server.log();
-        return log.substring(Math.max(0, log.length() - 6000));
     }
 
     /** Drops all packets from one server to another. */
