@@ -18,12 +18,13 @@ import dev.praetor.protocol.HealthMethods;
 import dev.praetor.server.endpoint.health.HealthServiceNodes;
 import dev.praetor.state.table.HeapSize;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -83,11 +84,20 @@ final class IndexedCopy {
 
     private record Streamed(InstanceSet instances, long bytes, long receivedAt) {}
 
+    /** @param nodes the nodes of the instances, as {@link WriteTarget#nodesOf} returns them */
+    private record Summary(List<Name> dependencies, int[] nodes) {}
+
     private final Subject key;
     private final LinkedHashMap<Object, Lookup> lookups = new LinkedHashMap<>();
     private final Map<Object, Result> results = new HashMap<>();
     private @Nullable Streamed streamed;
     private long index;
+
+    /**
+     * Derived from the content, and dropped when that changes. Every write and refresh examines all copies, and would
+     * otherwise visit each of their instances.
+     */
+    private @Nullable Summary summary;
 
     /** The index up to which the content is known not to have changed. */
     private long currentThrough;
@@ -125,6 +135,7 @@ final class IndexedCopy {
                 new Lookup(read, known == null ? ENTRY_BYTES + HeapSize.of(read.request()) : known.bytes(), now));
         if (lookups.size() > MAX_LOOKUPS) {
             results.remove(lookups.pollFirstEntry().getKey());
+            summary = null;
         }
     }
 
@@ -132,6 +143,7 @@ final class IndexedCopy {
     boolean retainSince(long time) {
         lookups.values().removeIf(lookup -> lookup.usedAt() - time < 0);
         results.keySet().retainAll(lookups.keySet());
+        summary = null;
         return !lookups.isEmpty();
     }
 
@@ -161,6 +173,7 @@ final class IndexedCopy {
         long bytes =
                 previous != null && hasSameInstances(previous.value(), value) ? previous.bytes() : HeapSize.of(value);
         results.put(identity, new Result(value, bytes, now));
+        summary = null;
         return replaces || previous == null;
     }
 
@@ -182,6 +195,7 @@ final class IndexedCopy {
     private void clear(long at) {
         results.clear();
         streamed = null;
+        summary = null;
         index = at;
         currentThrough = at;
     }
@@ -257,7 +271,7 @@ final class IndexedCopy {
         }
         return key.name() instanceof NodeSpecificRequest lookup
                 ? target.isNode(lookup.node())
-                : target.affects(service(), instances());
+                : target.affects(service(), target.isOnAny(summary().nodes()) ? instances() : List.of());
     }
 
     /** Returns whether the content has a higher index, and then distrusts it until it is read again. */
@@ -283,15 +297,24 @@ final class IndexedCopy {
 
     /** Returns the services and nodes whose changes outdate this copy. Only the local datacenter's are tracked. */
     List<Name> dependencies() {
-        if (!key.origin().isEmpty()) {
-            return List.of();
+        return key.origin().isEmpty() ? summary().dependencies() : List.of();
+    }
+
+    private Summary summary() {
+        if (summary == null) {
+            List<CheckServiceNode> instances = instances();
+            summary = new Summary(namesOf(instances), WriteTarget.nodesOf(instances));
         }
-        List<Name> names = new ArrayList<>();
+        return summary;
+    }
+
+    private List<Name> namesOf(List<CheckServiceNode> instances) {
+        Set<Name> names = new HashSet<>();
         names.add(
                 key.name() instanceof NodeSpecificRequest lookup
                         ? Name.ofNode(lookup.node())
                         : Name.ofService(service(), key.name() instanceof ViewKey view && view.connect()));
-        for (CheckServiceNode instance : instances()) {
+        for (CheckServiceNode instance : instances) {
             if (instance.node() != null) {
                 names.add(Name.ofNode(instance.node().node()));
             }
@@ -299,7 +322,7 @@ final class IndexedCopy {
                 names.add(Name.ofService(instance.service().service(), false));
             }
         }
-        return names;
+        return List.copyOf(names);
     }
 
     /** Returns the lookups that have no current result. */

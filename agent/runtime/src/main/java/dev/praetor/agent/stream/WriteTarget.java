@@ -18,6 +18,7 @@ import dev.praetor.protocol.ConfigMethods;
 import dev.praetor.protocol.HistoryMethods;
 import dev.praetor.protocol.Method;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -170,6 +171,21 @@ record WriteTarget(int node, int serviceId, int checkId, int service, int destin
         int node = hash(Objects.requireNonNull(instance.node()).node());
         ids.add(List.of(node, hash(Objects.requireNonNull(instance.service()).id()), NONE));
         Lists.orEmpty(instance.checks()).forEach(check -> ids.add(List.of(node, NONE, hash(check.checkId()))));
+    }
+
+    /** Returns the sorted hashes of the instances' nodes. */
+    static int[] nodesOf(List<CheckServiceNode> instances) {
+        return instances.stream()
+                .map(CheckServiceNode::node)
+                .filter(Objects::nonNull)
+                .mapToInt(found -> hash(found.node()))
+                .sorted()
+                .toArray();
+    }
+
+    /** Returns whether the write may be on one of the nodes that {@link #nodesOf} has returned. */
+    boolean isOnAny(int[] nodes) {
+        return Arrays.binarySearch(nodes, node) >= 0;
     }
 
     /** Returns whether the write may have changed a service that has these instances. The name may be empty. */

@@ -71,6 +71,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -403,6 +404,32 @@ final class DnsFallbackTest {
         readTime = Duration.ZERO;
         learnOfChange("write");
         timers.advance(Duration.ofMillis(100));
+        setAll(Health.KILLED);
+
+        assertThat(resolve("web", 2300)).contains("has changed since");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"lookup, check", "lookup, write", "view, check", "view, write"})
+    void aCopyDependsOnTheNodeOfAnInstanceThatArrivesLater(String arrival, String source) {
+        responses.put(HealthMethods.SERVICE_NODES, new IndexedCheckServiceNodes(List.of(), meta()));
+        ServiceSpecificRequest tagged = new ServiceSpecificRequestBuilder()
+                .serviceName("web")
+                .tagFilter(true)
+                .serviceTag("none")
+                .options(options)
+                .build();
+        within(0, HealthMethods.SERVICE_NODES, tagged, _ -> "");
+        responses.clear();
+        if (arrival.equals("lookup")) {
+            assertThat(resolve("web", 0)).isEqualTo("10.0.0.1");
+        } else {
+            InstanceSet instances = new InstanceSet(instancesAt(address), 0);
+            copies.streamed(
+                    new ViewKey("web", false, TOKEN),
+                    new KnownInstances(index, instances, HeapPool.of(HeapShare.FOLLOWED_SERVICES, 0)));
+        }
+        learnOfChange(source);
         setAll(Health.KILLED);
 
         assertThat(resolve("web", 2300)).contains("has changed since");
