@@ -27,15 +27,6 @@ public final class MsgpackWriter extends ValueWriter {
         return writer;
     }
 
-    /**
-     * Makes this writer fail with {@link dev.praetor.base.memory.MemoryLimitException} instead of exhausting the heap.
-     * For RPC messages only: the state machine and snapshots must not depend on free memory.
-     */
-    public MsgpackWriter checkingHeadroom() {
-        checksHeadroom = true;
-        return this;
-    }
-
     public MsgpackWriter(int expectedLength) {
         this(new byte[expectedLength]);
     }
@@ -57,6 +48,18 @@ public final class MsgpackWriter extends ValueWriter {
     public static <T> byte[] encode(T value, Codec<T> codec) {
         MsgpackWriter out = new MsgpackWriter(SpareBuffer.take());
         codec.writeMsgpack(value, out);
+        return out.finish();
+    }
+
+    /**
+     * Encodes a value, but fails with {@link dev.praetor.base.memory.MemoryLimitException} instead of exhausting the heap.
+     * For RPC messages only: the state machine and snapshots must not depend on free memory.
+     */
+    public static <T> byte[] encodeMessage(T value, Codec<T> codec, boolean omitToken) {
+        MsgpackWriter out = new MsgpackWriter(SpareBuffer.take());
+        out.checksHeadroom = true;
+        out.omitsToken = omitToken;
+        out.value(value, codec);
         return out.finish();
     }
 
@@ -211,7 +214,7 @@ public final class MsgpackWriter extends ValueWriter {
 
     /** Writes a Go type with a custom binary encoding: nested msgpack, wrapped as raw bytes. */
     public void nested(Consumer<MsgpackWriter> content) {
-        MsgpackWriter inner = new MsgpackWriter();
+        MsgpackWriter inner = new MsgpackWriter(SpareBuffer.take());
         inner.omitsToken = omitsToken;
         inner.checksHeadroom = checksHeadroom;
         content.accept(inner);

@@ -16,12 +16,12 @@ public final class CallBodies {
     private CallBodies() {}
 
     public static <T> byte[] encode(T value, Codec<T> codec) {
-        return encode(value, codec, new MsgpackWriter());
+        return MsgpackWriter.encodeMessage(value, codec, /* omitToken= */ false);
     }
 
     /** Encodes a request without its token. */
     static <T> byte[] encodeWithoutToken(T value, Codec<T> codec) {
-        return encode(value, codec, MsgpackWriter.withoutToken());
+        return MsgpackWriter.encodeMessage(value, codec, /* omitToken= */ true);
     }
 
     /**
@@ -38,11 +38,6 @@ public final class CallBodies {
         out.key("MaxQueryTime");
         out.int64(wait.toNanos());
         return decode(out.toByteArray(), codec);
-    }
-
-    private static <T> byte[] encode(T value, Codec<T> codec, MsgpackWriter out) {
-        out.checkingHeadroom().value(value, codec);
-        return out.toByteArray();
     }
 
     /**

@@ -44,7 +44,7 @@ public final class HeapSize {
                     references.add(field);
                 }
             }
-            return new Layout(align(bytes), references);
+            return new Layout(align(bytes), references.toArray(Field[]::new));
         }
     };
 
@@ -53,7 +53,8 @@ public final class HeapSize {
         long heapBytes();
     }
 
-    private record Layout(long bytes, List<Field> references) {}
+    /** An array, because a list would allocate an iterator for every record. */
+    private record Layout(long bytes, Field[] references) {}
 
     private HeapSize() {}
 
