@@ -31,6 +31,10 @@ public final class MaintCommand implements Command {
     private static final String UNKNOWN_OUTCOME =
             "\nIf the request reached the servers, it may still take effect. It is safe to repeat the command.";
 
+    private static final String INTERRUPTED =
+            "Interrupted. The request is withdrawn unless the node's agent has already"
+                    + " accepted it, so it may still take effect. Run \"praetor maint\" with the same -node to check.";
+
     private final FlagSet commandFlags = new FlagSet();
     private final Setting<Boolean> enable = commandFlags.bool("enable", "Enables maintenance mode.");
     private final Setting<Boolean> disable = commandFlags.bool("disable", "Disables maintenance mode.");
@@ -59,7 +63,12 @@ public final class MaintCommand implements Command {
         if (!enable.get() && !disable.get()) {
             return list(agent, terminal);
         }
-        return node.isGiven() ? changeRemotely(agent, terminal) : change(agent, terminal);
+        int code = node.isGiven() ? changeRemotely(agent, terminal) : change(agent, terminal);
+        if (code == 0 && enable.get()) {
+            terminal.out().flush();
+            new LastPassing(agent, datacenter.get()).warn(node.get(), service.get(), terminal);
+        }
+        return code;
     }
 
     private String usageError(List<String> positional) {
@@ -116,8 +125,7 @@ public final class MaintCommand implements Command {
                 Map.of("Node", node.get(), "ServiceID", service.get(), "Enable", enable.get(), "Reason", reason.get());
         String note;
         try {
-            AgentResponse response =
-                    agent.put(inDatacenter(new Target("/v1/praetor/maintenance")), JsonWriter.encode(body, Codecs.ANY));
+            AgentResponse response = putInterruptibly(agent, JsonWriter.encode(body, Codecs.ANY), terminal);
             // Agents add this header to every response of a known endpoint.
             if (response.status() == 404 && !response.headers().containsKey("x-consul-default-acl-policy")) {
                 return terminal.fail(errorPrefix()
@@ -138,6 +146,24 @@ public final class MaintCommand implements Command {
             terminal.error().println(note);
         }
         return 0;
+    }
+
+    /** With {@code wait}, the agent withdraws the request when this process exits. It may be too late for that. */
+    private AgentResponse putInterruptibly(ConsulClient agent, byte[] body, Terminal terminal) throws ClientException {
+        Thread notice = Thread.ofPlatform().name("maint-interrupted").unstarted(() -> {
+            terminal.error().println(INTERRUPTED);
+            terminal.error().flush();
+        });
+        Runtime.getRuntime().addShutdownHook(notice);
+        try {
+            return agent.put(inDatacenter(new Target("/v1/praetor/maintenance").with("wait", "")), body);
+        } finally {
+            try {
+                Runtime.getRuntime().removeShutdownHook(notice);
+            } catch (IllegalStateException shuttingDown) {
+                // The signal came with the response, and the notice is still true.
+            }
+        }
     }
 
     private static boolean mayHaveApplied(ClientException failure) {
@@ -196,7 +222,7 @@ public final class MaintCommand implements Command {
         for (Object value : checks) {
             Map<String, @Nullable Object> check = Fields.object(value);
             String id = Fields.text(check, "CheckID");
-            if (id.equals(HealthCheck.NODE_MAINTENANCE) || id.startsWith(HealthCheck.SERVICE_MAINTENANCE)) {
+            if (HealthCheck.isMaintenance(id)) {
                 Map<String, @Nullable Object> entry = new LinkedHashMap<>();
                 entry.put("Node", name);
                 entry.put("ServiceID", Fields.text(check, "ServiceID"));
@@ -243,6 +269,8 @@ public final class MaintCommand implements Command {
               change:
 
                   $ praetor maint -enable -node=web1 -service=web-1
+
+              The command warns if it leaves a service without a passing instance.
 
               Without -enable or -disable, the command prints the current maintenance
               status.\

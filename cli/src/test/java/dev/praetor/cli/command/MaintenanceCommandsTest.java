@@ -12,6 +12,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -89,6 +90,45 @@ class MaintenanceCommandsTest {
                 .isEqualTo("Node \"n1\" is in maintenance mode, so the instance stays out of discovery.\n");
         assertThat(run("maint", "-disable").code()).isZero();
         assertThat(run("maint", "-node=n1", "-format=json").out()).isEqualTo("[]\n");
+    }
+
+    @Test
+    void warnsIfADrainLeavesNoPassingInstance() {
+        for (String instance : List.of("web-1", "web-2", "api-1")) {
+            agent.put(
+                    "/v1/agent/service/register",
+                    "{\"ID\": \"%s\", \"Name\": \"%s\"}".formatted(instance, instance.substring(0, 3)));
+        }
+        agent.put("/v1/agent/service/register", "{\"Name\": \"broken\", \"Check\": {\"TTL\": \"1h\"}}");
+        assertThat(run("maint", "-enable", "-service=web-1").error()).isEmpty();
+        assertThat(run("maint", "-enable", "-service=broken").error()).isEmpty();
+
+        for (String last : List.of("maint -enable -service=web-2", "maint -enable -service=web-2 -node=n1")) {
+            Run drain = run(last.split(" ", -1));
+            assertThat(drain.error()).isEqualTo("Warning: this leaves no passing instance of \"web\".\n");
+            assertThat(drain.out()).startsWith("Service maintenance is now enabled");
+            assertThat(drain.code()).isZero();
+            assertThat(run("maint", "-disable", "-service=web-2").error()).isEmpty();
+        }
+        assertThat(run("maint", "-enable").error())
+                .isEqualTo("Warning: this leaves no passing instance of \"api\", \"web\".\n");
+    }
+
+    @Test
+    void historyShowsADrainAndItsEndAsChanges() {
+        agent.put("/v1/agent/service/register", "{\"ID\":\"web-1\",\"Name\":\"web\"}");
+        run("maint", "-enable", "-service=web-1", "-reason=bad\ndisk");
+        run("maint", "-enable", "-node=n1");
+        run("maint", "-disable", "-node=n1", "-service=web-1");
+        run("maint", "-disable");
+
+        assertThat(run("history", "-kind=maintenance").out().replaceAll("(?m)^\\d+  \\S+  ", ""))
+                .isEqualTo("""
+                    end     maintenance of node n1  request from 127.0.0.1 via n1
+                    end     maintenance of web (web-1 on n1)  request from 127.0.0.1 via n1
+                    start   maintenance of node n1  drained from 127.0.0.1 via n1
+                    start   maintenance of web (web-1 on n1)  drained from 127.0.0.1 via n1: "bad\\ndisk"
+                    """);
     }
 
     @Test

@@ -6,12 +6,14 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.praetor.interop.agent.AgentEnvironment;
 import dev.praetor.interop.agent.EnrolledCluster;
+import dev.praetor.interop.agent.Executable;
 import dev.praetor.interop.agent.TestAgent;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -38,8 +40,8 @@ final class RemoteMaintenanceTest {
     }
 
     @Test
-    void drainsWithOnlyTheOperatorsPermission() throws IOException {
-        cluster.init("agentless { agent_api = true }");
+    void drainsWithOnlyTheOperatorsPermission() throws IOException, InterruptedException {
+        cluster.init("agentless { agent_api = true }\ntelemetry { prometheus_retention_time = \"1h\" }");
         cluster.join("c1", false, "data_dir = \"%s\"".formatted(cluster.file("c1", "data")));
         String operator = cluster.token(WRITE_WEB);
         String application = cluster.token(WRITE_WEB);
@@ -52,6 +54,7 @@ final class RemoteMaintenanceTest {
         rejectsMistakes(operator);
         drainsWithoutADisk(operator);
         survivesACrashAndEndsLocally(operator);
+        withdrawsAnInterruptedDrain(operator);
         drainsAClusterOwnedInstance(operator);
     }
 
@@ -86,7 +89,8 @@ final class RemoteMaintenanceTest {
         }
     }
 
-    private void survivesACrashAndEndsLocally(String operator) {
+    private void survivesACrashAndEndsLocally(String operator) throws IOException {
+        String accessor = accessor(operator);
         cluster.agent("c1").kill();
         cluster.start("c1");
         assertThat(cluster.agent("c1").get("/v1/agent/checks" + asRoot()).body())
@@ -95,6 +99,53 @@ final class RemoteMaintenanceTest {
 
         cluster.agent("c1").put("/v1/agent/service/maintenance/web-1?enable=false&token=" + operator, "");
         await().until(() -> passing().contains("web-1"));
+        assertThat(cluster.run("history", "-kind=maintenance").lines())
+                .allMatch(line -> line.contains("maintenance of web (web-1 on c1)"))
+                .allMatch(line -> line.contains("by token " + accessor))
+                .satisfiesExactly(
+                        end -> assertThat(end).contains("  end  ").endsWith("via c1"),
+                        start -> assertThat(start).contains("  start  ").endsWith("via " + EnrolledCluster.FIRST));
+    }
+
+    /** Without {@code node:write}, the agent cannot claim the order. Freezing it would soon mark it as failed. */
+    private void withdrawsAnInterruptedDrain(String operator) throws IOException, InterruptedException {
+        setAgentToken(operator);
+        List<String> prompts = eventCounts();
+        Path output = cluster.file("c1", "maint.log");
+        ProcessBuilder command = new ProcessBuilder(Executable.path(), "maint", "-enable", "-node=c1", "-service=web-1")
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile());
+        command.environment().putAll(Map.of("CONSUL_HTTP_ADDR", server().url(), "CONSUL_HTTP_TOKEN", operator));
+        Process drain = command.start();
+        try {
+            await().until(() -> !eventCounts().equals(prompts));
+            drain.destroy();
+            assertThat(drain.waitFor()).isEqualTo(143);
+        } finally {
+            drain.destroyForcibly();
+        }
+        assertThat(output).content().contains("Interrupted. The request is withdrawn unless");
+        assertThat(passing()).contains("web-1");
+
+        // The agent takes orders oldest first, so it would have taken the drain before it confirms this one.
+        setAgentToken(cluster.managementToken());
+        assertThat(set("c1", "", false, cluster.managementToken()).statusCode()).isEqualTo(200);
+        assertThat(passing()).contains("web-1");
+    }
+
+    private void setAgentToken(String secret) {
+        assertThat(cluster.agent("c1")
+                        .put("/v1/agent/token/agent" + asRoot(), "{\"Token\": \"" + secret + "\"}")
+                        .statusCode())
+                .isEqualTo(200);
+    }
+
+    /** The leader sends an event as soon as it holds an order. */
+    private List<String> eventCounts() {
+        return cluster.get("agent/metrics?format=prometheus")
+                .lines()
+                .filter(line -> line.startsWith("consul_serf_events"))
+                .toList();
     }
 
     private void drainsAClusterOwnedInstance(String operator) {

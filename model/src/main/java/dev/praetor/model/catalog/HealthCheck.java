@@ -60,6 +60,11 @@ public record HealthCheck(
     public static final String SERVICE_MAINTENANCE = "_service_maintenance:";
 
     public boolean isMaintenance() {
+        return isMaintenance(checkId);
+    }
+
+    /** Whether a check ID is that of a drain, which an operator starts and ends and no probe reports. */
+    public static boolean isMaintenance(String checkId) {
         return checkId.equals(NODE_MAINTENANCE) || checkId.startsWith(SERVICE_MAINTENANCE);
     }
 

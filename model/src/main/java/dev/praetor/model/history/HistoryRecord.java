@@ -1,6 +1,7 @@
 package dev.praetor.model.history;
 
 import dev.praetor.base.Bytes;
+import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.wire.Unsigned;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,11 @@ public record HistoryRecord(
     /** Whether the object existed before the change but that version was erased. */
     public boolean isBeforeErased() {
         return before == null && op.existedBefore();
+    }
+
+    /** Whether this is the start or the end of maintenance mode. Its check is also updated when its instance is. */
+    public boolean switchesMaintenance() {
+        return kind == HistoryKind.CHECK && op != HistoryOp.UPDATE && HealthCheck.isMaintenance(id);
     }
 
     /** Returns a copy without the object's versions. */

@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param collapse whether to count repeated changes instead of listing them all; earlier releases ignore it
  * @param trials whether to add records of trials. It is a separate field because earlier agents cannot decode such
  *     records, and earlier servers reject the kind
+ * @param maintenance whether to add the kind {@link #MAINTENANCE}. Servers before 0.9.0 ignore this field, whereas they
+ *     would reject the kind
  */
 @GoStruct("HistoryRequest")
 public record HistoryRequest(
@@ -41,8 +43,12 @@ public record HistoryRequest(
         boolean count,
         boolean collapse,
         boolean trials,
+        boolean maintenance,
         @Inline QueryOptions options)
         implements AddressedRead {
+
+    /** Selects the records of checks that {@linkplain HistoryRecord#switchesMaintenance switch maintenance mode}. */
+    public static final String MAINTENANCE = "maintenance";
 
     public static final int DEFAULT_LIMIT = 100;
     public static final int MAX_LIMIT = Paging.MAX_LIMIT;

@@ -7,7 +7,14 @@ import dev.praetor.model.catalog.NodeService;
 /** Builds the checks that represent maintenance mode (semantics.md 5.11). Pure. */
 public final class MaintenanceChecks {
 
+    private static final String DEFAULT_NOTES = "Maintenance mode is enabled for this ";
+
     private MaintenanceChecks() {}
+
+    /** Returns the reason in a maintenance check's notes, or an empty string if the operator gave none. */
+    public static String reasonIn(String notes) {
+        return notes.startsWith(DEFAULT_NOTES) ? "" : notes.strip();
+    }
 
     public static HealthCheck ofNode(String node, String reason) {
         return base(node, reason, "node")
@@ -27,8 +34,7 @@ public final class MaintenanceChecks {
     }
 
     private static HealthCheckBuilder base(String node, String reason, String subject) {
-        String defaultReason = "Maintenance mode is enabled for this " + subject
-                + ", but no reason was provided. This is a default message.";
+        String defaultReason = DEFAULT_NOTES + subject + ", but no reason was provided. This is a default message.";
         return new HealthCheckBuilder()
                 .node(node)
                 .notes(reason.isEmpty() ? defaultReason : reason)

@@ -17,10 +17,15 @@ import java.util.stream.Stream;
  * Selects history records. As in the rest of the API, only key names are case-sensitive.
  *
  * @param nodes lowercase node names; empty for all records
+ * @param onlyMaintenance whether the only records of checks are those that switch maintenance mode
  */
-public record Selection(Set<HistoryKind> kinds, NameFilter names, Set<String> nodes) {
+public record Selection(Set<HistoryKind> kinds, NameFilter names, Set<String> nodes, boolean onlyMaintenance) {
 
     public static final Selection ALL = of(NameFilter.ALL, HistoryKind.values());
+
+    public Selection(Set<HistoryKind> kinds, NameFilter names, Set<String> nodes) {
+        this(kinds, names, nodes, false);
+    }
 
     public static Selection of(NameFilter names, HistoryKind... kinds) {
         return new Selection(Set.of(kinds), names, Set.of());
@@ -37,6 +42,7 @@ public record Selection(Set<HistoryKind> kinds, NameFilter names, Set<String> no
     public Predicate<HistoryRecord> matcher() {
         NameFilter lowercase = new NameFilter(Subjects.normalize(HistoryKind.NODE, names.name()), names.prefix());
         return record -> kinds.contains(record.kind())
+                && (!onlyMaintenance || record.kind() != HistoryKind.CHECK || record.switchesMaintenance())
                 && (record.kind() == HistoryKind.TRIAL ? matchesTrial(record, lowercase) : matches(record, lowercase));
     }
 

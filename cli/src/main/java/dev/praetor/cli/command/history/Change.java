@@ -5,7 +5,9 @@ import dev.praetor.base.go.GoQuote;
 import dev.praetor.cli.format.Fields;
 import dev.praetor.cli.format.IndentedJson;
 import dev.praetor.cli.format.LineDiff;
+import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.history.Author;
+import dev.praetor.model.maintenance.MaintenanceChecks;
 import java.io.PrintStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -23,21 +25,50 @@ import org.jspecify.annotations.Nullable;
  */
 public record Change(Map<String, @Nullable Object> fields) {
 
-    /** Returns one line with the index, time, operation, object and author. */
+    /** Returns one line with the index, time, operation, object and author, and the reason for a drain. */
     public String summary() {
         return String.format(
-                "%s  %s  %-6s  %s%s  %s",
+                "%s  %s  %-6s  %s%s  %s%s",
                 Fields.number(fields, "Index"),
                 text("Time"),
                 operation(),
                 subject(),
                 isTrial() ? trialResult() : statusChange(),
-                author());
+                author(),
+                reason().isEmpty() ? "" : ": " + GoQuote.quote(reason()));
+    }
+
+    /** Whether the record is about the maintenance mode of a node or instance. */
+    public boolean isMaintenance() {
+        return text("Kind").equals("check") && HealthCheck.isMaintenance(text("ID"));
+    }
+
+    /** Whether the change started maintenance mode. */
+    public boolean isDrain() {
+        return isMaintenance() && text("Op").equals("create");
+    }
+
+    /** Returns the reason for a drain, or an empty string. */
+    public String reason() {
+        return isDrain() ? MaintenanceChecks.reasonIn(Fields.text(object("After"), "Notes")) : "";
+    }
+
+    /** Returns the description of the author's token, or else its accessor ID. Empty if there was no token. */
+    public String authorName() {
+        String description = Fields.text(object("Author"), "Description");
+        if (!description.isEmpty()) {
+            return GoQuote.quote(description);
+        }
+        String accessor = Fields.text(object("Author"), "AccessorID");
+        return accessor.isEmpty() ? "" : "token " + quote(accessor);
     }
 
     private String operation() {
         if (isTrial()) {
             return text("Op").equals("create") ? "start" : "end";
+        }
+        if (isMaintenance() && !text("Op").equals("update")) {
+            return isDrain() ? "start" : "end";
         }
         return text("Op");
     }
@@ -167,6 +198,13 @@ public record Change(Map<String, @Nullable Object> fields) {
     }
 
     private String subject() {
+        if (isMaintenance()) {
+            String instance = Fields.text(object(fields.get("After") == null ? "Before" : "After"), "ServiceID");
+            return instance.isEmpty()
+                    ? "maintenance of node " + quote(text("Node"))
+                    : "maintenance of " + quote(text("Name")) + " (" + quote(instance) + " on " + quote(text("Node"))
+                            + ")";
+        }
         String kind = text("Kind");
         StringBuilder subject = new StringBuilder(kind);
         if (!text("Name").isEmpty()) {
@@ -181,7 +219,7 @@ public record Change(Map<String, @Nullable Object> fields) {
     private String statusChange() {
         String before = Fields.text(object("Before"), "Status");
         String after = Fields.text(object("After"), "Status");
-        if (after.isEmpty() || after.equals(before)) {
+        if (after.isEmpty() || after.equals(before) || isDrain()) {
             return "";
         }
         return " " + (before.isEmpty() ? "" : quote(before) + " -> ") + quote(after);
@@ -191,7 +229,11 @@ public record Change(Map<String, @Nullable Object> fields) {
         Map<String, @Nullable Object> author = object("Author");
         List<String> parts = new ArrayList<>();
         String cause = Fields.text(author, "Cause");
-        parts.add(cause.isEmpty() ? "unknown author" : cause);
+        if (isDrain() && cause.equals(Author.REQUEST)) {
+            parts.add("drained");
+        } else {
+            parts.add(cause.isEmpty() ? "unknown author" : cause);
+        }
         String accessor = Fields.text(author, "AccessorID");
         if (!accessor.isEmpty()) {
             // An agent writes results with the token that registered the check, whose owner did nothing.

@@ -30,6 +30,10 @@ record Changes(String subject, String failedAt, List<Write> before, List<Write> 
 
     private static final String PART = "changes";
     private static final String KINDS = "key,node,service,config,token,policy,role,auth-method,binding-rule,restore";
+
+    /** What 0.9.0, 0.8.0 and earlier releases accept. */
+    private static final List<String> KINDS_BY_RELEASE = List.of(KINDS + ",trial,maintenance", KINDS + ",trial", KINDS);
+
     private static final int SHOWN = 5;
     private static final int PAGE_SIZE = 4 * SHOWN;
 
@@ -56,16 +60,7 @@ record Changes(String subject, String failedAt, List<Write> before, List<Write> 
 
     private static List<Change> page(Reads reads, String until) {
         try {
-            AgentResponse response;
-            try {
-                response = request(reads, KINDS + ",trial", until);
-            } catch (ClientException e) {
-                if (e.status() != 400) {
-                    throw e;
-                }
-                // Releases before 0.8.0 reject that kind.
-                response = request(reads, KINDS, until);
-            }
+            AgentResponse response = request(reads, KINDS_BY_RELEASE, until);
             if (reads.filtering(response) != AclFiltering.NONE) {
                 reads.miss("all changes", Reads.HIDDEN);
             }
@@ -76,30 +71,44 @@ record Changes(String subject, String failedAt, List<Write> before, List<Write> 
         }
     }
 
-    private static AgentResponse request(Reads reads, String kinds, String until) throws ClientException {
+    private static AgentResponse request(Reads reads, List<String> kinds, String until) throws ClientException {
         Target target = new Target("/v1/praetor/history")
-                .with("kind", kinds)
+                .with("kind", kinds.getFirst())
                 .with("limit", String.valueOf(PAGE_SIZE))
                 .with("collapse", "")
                 .withIfSet("until", until);
-        return reads.start(target).get();
+        try {
+            return reads.start(target).get();
+        } catch (ClientException e) {
+            if (e.status() != 400 || kinds.size() == 1) {
+                throw e;
+            }
+            return request(reads, kinds.subList(1, kinds.size()), until);
+        }
     }
 
-    /** Keeps one record of each write, and the newest of each object, so that neither can fill the list. */
+    /** Keeps one record of each write, and the newest of each object and author, so that neither can fill the list. */
     private static List<Write> fold(List<Change> changes) {
         Set<List<String>> objects = new HashSet<>();
         Map<String, Write> writes = new LinkedHashMap<>();
         for (Change change : changes) {
-            if (objects.add(Stream.of("Kind", "Name", "Node", "ID")
-                    .map(name -> Fields.text(change.fields(), name))
-                    .toList())) {
+            if (objects.add(series(change))) {
                 writes.merge(
                         Fields.number(change.fields(), "Index"),
                         new Write(change, false),
-                        (first, _) -> new Write(first.change(), true));
+                        // Maintenance mode also ends when its instance is removed, which is then the actual change.
+                        (first, _) -> new Write(first.change().isMaintenance() ? change : first.change(), true));
             }
         }
         return writes.values().stream().limit(SHOWN).toList();
+    }
+
+    /** The end of a drain must not hide its start, which has the reason. */
+    private static List<String> series(Change change) {
+        Stream<String> object = Stream.of("Kind", "Name", "Node", "ID").map(name -> Fields.text(change.fields(), name));
+        String author = Fields.text(Fields.object(change.fields().get("Author")), "AccessorID");
+        return Stream.concat(object, Stream.of(author, change.isDrain() ? "drain" : ""))
+                .toList();
     }
 
     private static Instant time(String text) {

@@ -3,6 +3,7 @@ package dev.praetor.cli.command.status;
 import dev.praetor.cli.format.Fields;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.OtherRole;
+import dev.praetor.model.maintenance.MaintenanceChecks;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -56,9 +57,7 @@ record Check(Map<String, @Nullable Object> fields) {
         if (status.equals(HealthCheck.PASSING)) {
             return State.PASSING;
         }
-        if (status.equals(HealthCheck.MAINTENANCE)
-                || id().equals(HealthCheck.NODE_MAINTENANCE)
-                || id().startsWith(HealthCheck.SERVICE_MAINTENANCE)) {
+        if (status.equals(HealthCheck.MAINTENANCE) || HealthCheck.isMaintenance(id())) {
             return State.MAINTENANCE;
         }
         if (status.equals(HealthCheck.WARNING)) {
@@ -72,11 +71,8 @@ record Check(Map<String, @Nullable Object> fields) {
     /** Says why the check fails, with at most {@code maxLength} characters of its output or notes. */
     String reason(int maxLength) {
         if (state() == State.MAINTENANCE) {
-            String notes = Fields.text(fields, "Notes");
-            return "In maintenance mode"
-                    + (notes.isBlank() || notes.startsWith("Maintenance mode is enabled")
-                            ? ""
-                            : ": " + ReportText.shorten(notes, maxLength));
+            String reason = MaintenanceChecks.reasonIn(Fields.text(fields, "Notes"));
+            return "In maintenance mode" + (reason.isEmpty() ? "" : ": " + ReportText.shorten(reason, maxLength));
         }
         if (id().equals(HealthCheck.SERF_HEALTH)) {
             return "The agent is unreachable";

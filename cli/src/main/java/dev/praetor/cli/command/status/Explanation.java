@@ -1,7 +1,10 @@
 package dev.praetor.cli.command.status;
 
+import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.Target;
+import dev.praetor.cli.command.history.Change;
 import dev.praetor.cli.format.Fields;
+import dev.praetor.model.history.HistoryRequest;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -9,28 +12,40 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What {@code /v1/praetor/explain/health} adds to a failing check. Each part is empty if it is unknown.
+ * What the servers add to a check that is not passing. Each part is empty if it is unknown.
  *
  * @param since when the status began, to the second
  * @param before set instead of {@code since} if the server knows only an upper bound
+ * @param drainedBy who started maintenance mode, according to history
  */
-record Explanation(String since, String before, String fix) {
+record Explanation(String since, String before, String fix, String drainedBy) {
 
-    static final Explanation NONE = new Explanation("", "", "");
+    static final Explanation NONE = new Explanation("", "", "", "");
 
     String firstSeen() {
         return since.isEmpty() ? before : since;
     }
 
-    /** Sends one request for each check. It selects the instance, because a service may have thousands of failures. */
+    /** Sends requests for each check. They select the instance, because a service may have thousands of failures. */
     static Map<Check, Explanation> read(Reads reads, List<Check> checks) {
         Map<Check, Reads.Pending> pending = new LinkedHashMap<>();
+        Map<Check, Reads.Pending> drains = new HashMap<>();
         for (Check check : checks) {
-            if (!check.node().isEmpty()) {
-                Target target = new Target("/v1/praetor/explain/health")
-                        .with("node", check.node())
-                        .withIfSet("id", check.serviceId());
-                pending.computeIfAbsent(check, _ -> reads.start(target));
+            if (check.node().isEmpty() || pending.containsKey(check)) {
+                continue;
+            }
+            pending.put(
+                    check,
+                    reads.start(new Target("/v1/praetor/explain/health")
+                            .with("node", check.node())
+                            .withIfSet("id", check.serviceId())));
+            if (check.state() == State.MAINTENANCE) {
+                drains.put(
+                        check,
+                        reads.start(new Target("/v1/praetor/history")
+                                .with("kind", HistoryRequest.MAINTENANCE)
+                                .with("node", check.node())
+                                .with("name", check.service())));
             }
         }
         Map<Check, Explanation> explanations = new HashMap<>();
@@ -38,15 +53,32 @@ record Explanation(String since, String before, String fix) {
             for (Map<String, @Nullable Object> found : Fields.objects(
                     Fields.object(reads.optional("failure times", request)).get("Checks"))) {
                 if (Fields.text(found, "CheckID").equals(check.id())) {
+                    Reads.Pending history = drains.get(check);
                     explanations.put(
                             check,
                             new Explanation(
                                     Fields.text(found, "Since"),
                                     Fields.text(found, "Before"),
-                                    Fields.text(found, "Cure")));
+                                    Fields.text(found, "Cure"),
+                                    history == null ? "" : authorOf(check, history)));
                 }
             }
         });
         return explanations;
+    }
+
+    /** Matches the index, because the latest drain in history may be another one, for example after a restore. */
+    private static String authorOf(Check drain, Reads.Pending history) {
+        try {
+            return history.get().objects().stream()
+                    .filter(record -> Fields.text(record, "ID").equals(drain.id())
+                            && Fields.number(record, "Index").equals(Fields.number(drain.fields(), "CreateIndex")))
+                    .findFirst()
+                    .map(record -> new Change(record).authorName())
+                    .orElse("");
+        } catch (ClientException e) {
+            // Releases before 0.9.0 reject the kind, and the list of changes reports other errors.
+            return "";
+        }
     }
 }

@@ -3,6 +3,7 @@ package dev.praetor.cli.command.status;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,8 +30,9 @@ record Failure(
                 .map(cause -> new Failure(node, id, cause, cause.state() == State.MAINTENANCE ? other : null));
     }
 
-    String reason(int maxOutput) {
-        return cause.reason(maxOutput) + (underlying == null ? "" : "; still failing: " + underlying.reason(maxOutput));
+    /** Returns the cause, and any check that would otherwise be the cause. */
+    Stream<Check> checks() {
+        return underlying == null ? Stream.of(cause) : Stream.of(cause, underlying);
     }
 
     State state() {

@@ -3,6 +3,7 @@ package dev.praetor.cli.command.status;
 import dev.praetor.cli.client.AclFiltering;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,5 +60,20 @@ record Report(
 
     Explanation explanation(Failure failure) {
         return explanations.getOrDefault(failure.cause(), Explanation.NONE);
+    }
+
+    /** Says why an instance or node is not passing, with at most {@code maxOutput} characters of each check's output. */
+    String reason(Failure failure, int maxOutput) {
+        String author = explanation(failure).drainedBy();
+        Check underlying = failure.underlying();
+        return failure.cause().reason(maxOutput)
+                + (author.isEmpty() ? "" : " (drained by " + author + ")")
+                + (underlying == null ? "" : "; still failing: " + underlying.reason(maxOutput));
+    }
+
+    /** Ending maintenance mode is no fix while another check fails. */
+    String fix(Failure failure) {
+        Check check = Objects.requireNonNullElse(failure.underlying(), failure.cause());
+        return explanations.getOrDefault(check, Explanation.NONE).fix();
     }
 }

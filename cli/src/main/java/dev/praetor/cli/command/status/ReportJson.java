@@ -1,6 +1,7 @@
 package dev.praetor.cli.command.status;
 
 import dev.praetor.cli.client.AclFiltering;
+import dev.praetor.cli.command.history.Change;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -79,19 +80,25 @@ record ReportJson(Report report, long limit) {
         json.put("ServiceID", failure.id());
         json.put("State", failure.state().text());
         json.put("CheckID", failure.cause().id());
-        json.put("Cause", failure.reason(MAX_CAUSE));
+        json.put("Cause", report.reason(failure, MAX_CAUSE));
         json.put("Since", explanation.since());
         json.put("Before", explanation.before());
-        json.put("Fix", explanation.fix());
+        json.put("Fix", report.fix(failure));
         return json;
     }
 
     /** Omits the values, which may be large or secret. */
     private static List<Map<String, @Nullable Object>> changes(List<Changes.Write> writes) {
-        return writes.stream()
-                .map(write ->
-                        select(write.change().fields(), "Index", "Time", "Kind", "Name", "Node", "ID", "Op", "Author"))
-                .toList();
+        return writes.stream().map(write -> change(write.change())).toList();
+    }
+
+    private static Map<String, @Nullable Object> change(Change change) {
+        Map<String, @Nullable Object> json =
+                select(change.fields(), "Index", "Time", "Kind", "Name", "Node", "ID", "Op", "Author");
+        if (change.isDrain()) {
+            json.put("Reason", ReportText.shorten(change.reason(), MAX_CAUSE));
+        }
+        return json;
     }
 
     private static Map<String, @Nullable Object> select(Map<String, @Nullable Object> object, String... names) {

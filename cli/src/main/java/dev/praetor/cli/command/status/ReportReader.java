@@ -61,8 +61,8 @@ record ReportReader(Reads reads, String service) {
                     : CatalogHealth.ofService(service, found, more);
         }
         List<Failure> failures = worstFailures(health);
-        Map<Check, Explanation> explanations =
-                Explanation.read(reads, failures.stream().map(Failure::cause).toList());
+        Map<Check, Explanation> explanations = Explanation.read(
+                reads, failures.stream().flatMap(Failure::checks).toList());
         Changes changes = changesAround(failures, explanations);
         List<Map<String, @Nullable Object>> rejections = rejections(reports);
         Report.Cluster cluster = servers == null

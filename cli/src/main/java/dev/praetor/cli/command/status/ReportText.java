@@ -46,19 +46,18 @@ record ReportText(Report report, long limit, PrintStream out) {
         printTable(
                 report.instances(),
                 limit,
-                each -> List.of(each.id(), each.node(), each.state().text(), since(each), each.reason(LONG_OUTPUT)),
+                each -> List.of(
+                        each.id(), each.node(), each.state().text(), since(each), report.reason(each, LONG_OUTPUT)),
                 "Instance",
                 "Node",
                 "State",
                 "Since",
                 "Cause");
-        report.instances().stream()
-                .findFirst()
-                .ifPresent(worst -> printFix(report.explanation(worst).fix()));
+        report.instances().stream().findFirst().ifPresent(worst -> printFix(report.fix(worst)));
         printTable(
                 report.health().nodes(),
                 limit,
-                each -> List.of(each.node(), each.state().text(), since(each), each.reason(SHORT_OUTPUT)),
+                each -> List.of(each.node(), each.state().text(), since(each), report.reason(each, SHORT_OUTPUT)),
                 "Node",
                 "State",
                 "Since",
@@ -100,7 +99,7 @@ record ReportText(Report report, long limit, PrintStream out) {
                 service.passing() + " of " + service.instances(),
                 since(worst),
                 worst.node(),
-                service.peer().isEmpty() ? worst.reason(SHORT_OUTPUT) : "Reported by the peer");
+                service.peer().isEmpty() ? report.reason(worst, SHORT_OUTPUT) : "Reported by the peer");
     }
 
     private String since(Failure failure) {

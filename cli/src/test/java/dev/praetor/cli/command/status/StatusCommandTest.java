@@ -10,6 +10,7 @@ import dev.praetor.cli.format.Fields;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -126,9 +127,73 @@ final class StatusCommandTest {
                 .containsPattern("failure of worker was seen at .*:\n.* service worker ")
                 .contains("x... (check worker-check)\n");
         check("a", "web", "_service_maintenance:web", "critical", "");
-        assertThat(status("root", "web").out()).contains("In maintenance mode; still failing: no");
+        String drained = "In maintenance mode (drained by \"Initial Management Token\")";
+        assertThat(status("root", "web").out())
+                .contains(drained + "; still failing: no", "\nFix: No agent runs this check.")
+                .doesNotContain("-disable");
         instance("a", "web", "passing", "");
-        assertThat(status("root", "web").out()).contains("In maintenance mode\n");
+        assertThat(status("root", "web").out()).contains(drained + "\n", "run `praetor maint -disable ");
+    }
+
+    @Test
+    void namesTheAuthorAndReasonOfEachDrain() {
+        instance("a", "web", "passing", "");
+        instance("b", "web", "passing", "");
+        String day = token("day-shift");
+        String night = token("night-shift");
+        maint(day, "-enable", "-node=a", "-service=web", "-reason=bad disk");
+        maint(night, "-enable", "-node=b");
+        instance("a", "web", "warning", "a probe result is no change");
+        assertThat(status("root", "web").out())
+                .contains("In maintenance mode: bad disk (drained by \"day-shift\")")
+                .contains("In maintenance mode (drained by \"night-shift\")\n")
+                .containsPattern(
+                        "Latest changes:\n.* start   maintenance of node b  drained by token \\S+ \"night-shift\"")
+                .containsPattern(
+                        "maintenance of web \\(web on a\\)  drained by token \\S+ \"day-shift\" .*: \"bad disk\"\n")
+                .doesNotContain("check web (");
+        assertThat(status("root", "-format=json").out()).contains("\"Reason\": \"bad disk\"");
+
+        maint(night, "-disable", "-node=b");
+        put("/v1/catalog/deregister", "{\"Node\": \"a\", \"ServiceID\": \"web\"}");
+        assertThat(status("root", "web").out())
+                .containsPattern("Latest changes:\n.* delete  service web \\(web on a\\) ")
+                .containsPattern(" end     maintenance of node b  request by token \\S+ \"night-shift\"")
+                .contains(" start   maintenance of node b ");
+
+        maint(day, "-enable", "-node=b");
+        IntStream.range(0, 25).forEach(i -> put("/v1/kv/noise/" + i, "x"));
+        assertThat(status("root").out()).contains("In maintenance mode (drained by \"day-shift\")\n");
+    }
+
+    @Test
+    void maintDoesNotWarnAboutInstancesThatAclsHide() {
+        instance("a", "web", "passing", "");
+        instance("b", "web", "passing", "");
+        String narrow = UUID.randomUUID().toString();
+        agent.put("/v1/acl/token?token=root", """
+            {"SecretID": "%s", "NodeIdentities": [{"NodeName": "a", "Datacenter": "dc1"}]}\
+            """.formatted(narrow));
+        assertThat(maint(narrow, "-enable", "-node=a")).isEmpty();
+        assertThat(maint("root", "-enable", "-node=b")).contains("no passing instance of \"web\"");
+    }
+
+    private String token(String description) {
+        String secret = UUID.randomUUID().toString();
+        agent.put("/v1/acl/token?token=root", """
+            {"SecretID": "%s", "Description": "%s", "Policies": [{"Name": "global-management"}]}\
+            """.formatted(secret, description));
+        return secret;
+    }
+
+    /** Returns the warnings. */
+    private String maint(String secret, String... arguments) {
+        Run run = Run.of(
+                agent.address(),
+                Stream.concat(Stream.of("maint", "-token=" + secret), Stream.of(arguments))
+                        .toArray(String[]::new));
+        assertThat(run.code()).as(run.error()).isZero();
+        return run.error();
     }
 
     @Test

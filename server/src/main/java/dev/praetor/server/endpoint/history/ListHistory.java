@@ -1,5 +1,6 @@
 package dev.praetor.server.endpoint.history;
 
+import dev.praetor.base.Lists;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
@@ -91,10 +92,7 @@ record ListHistory(JournalReads reads, ServerContext context) implements Service
 
     private IndexedHistory list(JournalView view, HistoryRequest request, Permissions permissions) {
         validate(request);
-        Selection selection = new Selection(
-                kinds(request),
-                Objects.requireNonNullElse(request.names(), NameFilter.ALL),
-                request.node().isEmpty() ? Set.of() : Set.of(Names.lower(request.node())));
+        Selection selection = selection(request);
         List<Section> complete = request.since().isEmpty() ? List.of() : selection.sections();
         @Unsigned long since = request.since().isEmpty() ? 0 : view.resolve("since", request.since(), complete);
         @Unsigned
@@ -183,6 +181,19 @@ record ListHistory(JournalReads reads, ServerContext context) implements Service
         }
     }
 
+    private static Selection selection(HistoryRequest request) {
+        Set<HistoryKind> kinds = kinds(request);
+        // An agent before 0.9.0 passes the kind on, and does not set the field.
+        boolean maintenance =
+                request.maintenance() || Lists.orEmpty(request.kinds()).contains(HistoryRequest.MAINTENANCE);
+        boolean onlyMaintenance = maintenance && kinds.add(HistoryKind.CHECK);
+        return new Selection(
+                kinds,
+                Objects.requireNonNullElse(request.names(), NameFilter.ALL),
+                request.node().isEmpty() ? Set.of() : Set.of(Names.lower(request.node())),
+                onlyMaintenance);
+    }
+
     /** A trial has no net effect, so a diff omits it. */
     private static Set<HistoryKind> kinds(HistoryRequest request) {
         Set<HistoryKind> kinds = parseKinds(request.kinds());
@@ -202,11 +213,13 @@ record ListHistory(JournalReads reads, ServerContext context) implements Service
         Set<HistoryKind> kinds = EnumSet.noneOf(HistoryKind.class);
         for (String name : names) {
             HistoryKind kind = HistoryKind.parse(name);
-            if (kind == null) {
+            if (kind != null) {
+                kinds.add(kind);
+            } else if (!name.equals(HistoryRequest.MAINTENANCE)) {
                 throw HistoryException.invalid("Invalid kind " + GoQuote.quote(name) + ": use "
-                        + Stream.of(HistoryKind.values()).map(HistoryKind::text).collect(Collectors.joining(", ")));
+                        + Stream.of(HistoryKind.values()).map(HistoryKind::text).collect(Collectors.joining(", "))
+                        + ", " + HistoryRequest.MAINTENANCE);
             }
-            kinds.add(kind);
         }
         return kinds;
     }

@@ -6,12 +6,16 @@
  * event carries only the node name, so a gossip member cannot order anything.
  *
  * <ol>
- *   <li>The order <i>waits</i>. If it expires, the caller disconnects or the leader steps down, nothing has changed.
+ *   <li>The order <i>waits</i>. If it expires, its request is canceled or the leader steps down, nothing has changed.
  *   <li>The agent <i>claims</i> it. The leader writes the check to the catalog in the caller's name, and then grants the
  *       claim. The agent therefore needs neither the caller's token nor a valid token for the service.
  *   <li>The agent applies and saves the change, syncs, and <i>confirms</i>. Without a confirmation the outcome is
  *       unknown, and the agent's next sync makes the catalog agree with the agent.
  * </ol>
+ *
+ * <p>An HTTP/1 client that exits looks like one that has only finished sending, and agents complete the writes of both.
+ * Closing the connection therefore cancels the request only if it has {@code wait}, as that of {@code praetor maint} does.
+ * The cancellation may arrive after the claim, so a caller that disconnects cannot know the outcome.
  *
  * <p>The invariant is that an agent applies only an order whose claim was granted. A deadline in the order would not
  * do, because an agent can freeze right after it has checked the time. Unlike removal marks, orders are only in the

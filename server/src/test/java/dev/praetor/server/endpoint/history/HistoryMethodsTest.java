@@ -49,6 +49,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -165,6 +166,35 @@ class HistoryMethodsTest {
     private static int status(TestServer.Call<?> call) {
         return Objects.requireNonNull(HistoryException.parse(call.error()), call.error())
                 .status();
+    }
+
+    @Test
+    void selectsTheStartAndEndOfMaintenanceAmongTheChecks() {
+        String drain = "_service_maintenance:web";
+        String node = "'Node': 'n1', 'Address': '10.0.0.1', ";
+        String check = node + "'Check': {'Name': 'c', 'CheckID': '%s', 'ServiceID': '%s', 'Notes': '%s'}";
+        asRoot(CatalogMethods.REGISTER, node + "'Service': {'Service': 'web'}");
+        asRoot(CatalogMethods.REGISTER, check.formatted("ready", "web", ""));
+        asRoot(CatalogMethods.REGISTER, check.formatted(drain, "web", "bad disk"));
+        asRoot(CatalogMethods.REGISTER, check.formatted(drain, "web", "edited"));
+        asRoot(CatalogMethods.REGISTER, check.formatted("_node_maintenance", "", ""));
+        asRoot(CatalogMethods.DEREGISTER, "'Node': 'n1', 'CheckID': '" + drain + "'");
+        Function<String, List<String>> list = members -> records(leader, ROOT, "'Node': 'n1', " + members).stream()
+                .map(record -> record.op().text() + " " + record.id())
+                .toList();
+
+        assertThat(list.apply("'Kinds': ['maintenance']"))
+                .containsExactly("delete " + drain, "create _node_maintenance", "create " + drain);
+        assertThat(list.apply("'Kinds': ['service'], 'Maintenance': true"))
+                .containsExactly("delete " + drain, "create _node_maintenance", "create " + drain, "create web");
+        assertThat(list.apply("'Kinds': ['service']")).containsExactly("create web");
+        assertThat(list.apply("'Kinds': ['check', 'maintenance']"))
+                .hasSize(5)
+                .isEqualTo(list.apply("'Kinds': ['check']"));
+        String otherService = token("node 'n1' { policy = 'read' }").secretId();
+        assertThat(records(leader, otherService, "'Kinds': ['maintenance']"))
+                .extracting(HistoryRecord::id)
+                .containsExactly("_node_maintenance");
     }
 
     @Test

@@ -22,12 +22,15 @@ import dev.praetor.model.request.WriteRequest;
 import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.protocol.CatalogMethods;
 
-/** {@code PUT /v1/praetor/maintenance}: sets the maintenance mode of any node or service instance. */
+/**
+ * {@code PUT /v1/praetor/maintenance}: sets the maintenance mode of any node or service instance. As for any request, the
+ * connection cancels it if it has {@code wait} and the client closes its side.
+ */
 public record MaintenanceEndpoint(Api api) implements Handler {
 
     public static void register(Routes routes, Api api) {
         routes.put("/v1/praetor/maintenance", "Set the maintenance mode of any node or instance")
-                .query(DATACENTER)
+                .query(DATACENTER, "wait")
                 .body(MaintenanceRequest.class)
                 .returns(MaintenanceReply.class)
                 .handler(new MaintenanceEndpoint(api));

@@ -35,8 +35,9 @@ public final class HistoryParameters {
                 .filter(kind -> !kind.isEmpty())
                 .toList();
         String trial = HistoryKind.TRIAL.text();
-        List<String> otherKinds =
-                kinds.stream().filter(kind -> !kind.equals(trial)).toList();
+        List<String> otherKinds = kinds.stream()
+                .filter(kind -> !kind.equals(trial) && !kind.equals(HistoryRequest.MAINTENANCE))
+                .toList();
         return new HistoryRequest(
                 common.datacenter(request),
                 otherKinds.isEmpty() ? kinds : otherKinds,
@@ -52,6 +53,7 @@ public final class HistoryParameters {
                 parameters.has("count"),
                 parameters.has("collapse"),
                 kinds.isEmpty() || kinds.contains(trial),
+                kinds.contains(HistoryRequest.MAINTENANCE),
                 common.options(request));
     }
 
