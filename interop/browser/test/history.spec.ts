@@ -35,7 +35,7 @@ test('the timeline shows who caused an incident and undoes the change', async ({
     await agent.send('PUT', '/v1/kv/shop/checkout.yaml', settings(5), token.SecretID);
     await register(agent, instance('web-1', 'checkout', 'critical', 'connection pool exhausted'));
     await expect(records(page).first()).toHaveText(
-        /checkout check “health” on web-1 Passing → Critical.*pool exhausted/,
+        /checkout instance checkout-web-1 check “health” on web-1 Passing → Critical.*pool exhausted/,
     );
     const change = await openDiff(records(page).nth(1));
     await expect(change).toHaveText(

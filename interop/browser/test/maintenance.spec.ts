@@ -3,7 +3,9 @@ import { DEFAULT_DENY, ROOT } from '../data/access';
 import { instance, register } from '../data/catalog';
 import { checkAppearance } from '../support/appearance';
 import { paste } from '../support/shell';
-import { expect, logInAtPrompt, test } from '../support/test';
+import { expect, logIn, logInAtPrompt, test } from '../support/test';
+
+const records = (page: Page) => page.getByRole('list', { name: /^History of/ }).getByRole('listitem');
 
 async function openDialog(page: Page, action: string, reason?: string) {
     await page.getByRole('button', { name: action }).click();
@@ -107,6 +109,7 @@ test("from a link, an operator logs in, finds the cause, and drains another agen
         await confirm('Start maintenance');
         await expect(page.getByText('Started maintenance for payments 2.')).toBeVisible();
         await expect(page.getByText('wrong database')).toBeVisible();
+        await expect(page.getByRole('heading', { name: 'payments 2 drained by Ada' })).toBeVisible();
         expect(await client.get('/v1/agent/checks')).toHaveProperty(['_service_maintenance:payments 2']);
         await picture('4-drained');
         await report('passing', '200 OK');
@@ -116,6 +119,12 @@ test("from a link, an operator logs in, finds the cause, and drains another agen
         await confirm('End maintenance');
         await expect(page.getByText('Ended maintenance for payments 2.')).toBeVisible();
         expect(await discoverable()).toHaveLength(2);
+
+        await page.getByRole('link', { name: 'History' }).click();
+        await expect(records(page).filter({ hasText: 'Maintenance' })).toHaveText([
+            /payments 2 on client taken out of maintenance by Ada/,
+            /payments 2 on client drained by Ada: wrong database/,
+        ]);
 
         await page.goto(`${server.url}/ui/dc1/timeline?filter=payments`);
         await expect(page.getByRole('main')).toContainText('config/payments-gateway/application.yml');
@@ -159,4 +168,68 @@ test("from a link, an operator logs in, finds the cause, and drains another agen
         await paste(page.locator('.sentence code'), client);
         await expect(page.getByRole('button', { name: 'Start maintenance' })).toBeVisible();
     });
+});
+
+test('an instance is drained from its row, and every view names each author', async ({ page, launch }) => {
+    const agent = await launch({ node: 'server', configuration: DEFAULT_DENY, token: ROOT });
+    await agent.ready();
+    const secretOf = async (Description: string) =>
+        JSON.parse(await agent.put('/v1/acl/token', { Description, Policies: [{ Name: 'global-management' }] }))
+            .SecretID;
+    const [ada, ben] = [await secretOf('Ada'), await secretOf('Ben')];
+    for (const ID of ['web-1', 'web-2', 'web-3']) {
+        await agent.put('/v1/agent/service/register', {
+            Name: 'web',
+            ID,
+            Port: 8080,
+            Check: { TTL: '1h', Status: 'passing' },
+        });
+    }
+    const row = page.getByRole('row', { name: /web-1/ });
+    const confirm = (name: string) => page.getByRole('dialog').getByRole('button', { name, exact: true }).click();
+    const picture = async (name: string) => {
+        await checkAppearance(page, `drain-${name}`);
+        await page.setViewportSize({ width: 1280, height: 800 });
+    };
+    await logIn(page, ada);
+
+    await page.goto(`${agent.url}/ui/dc1/services/web/instances`);
+    await row.getByRole('button', { name: 'Drain' }).click();
+    await page
+        .getByRole('dialog', { name: 'Start maintenance for web-1' })
+        .getByLabel('Reason')
+        .fill('<b>bad</b> disk');
+    await confirm('Start maintenance');
+    await expect(row).toContainText('In maintenance mode: <b>bad</b> disk');
+    await picture('rows');
+
+    await agent.send('PUT', '/v1/agent/service/maintenance/web-2?enable=true', undefined, ben);
+    await agent.send('PUT', '/v1/agent/maintenance?enable=true&reason=kernel', undefined, ben);
+    await agent.put('/v1/agent/check/fail/service:web-3', undefined);
+    await page.goto(`${agent.url}/ui/dc1/nodes/server`);
+    await expect(page.getByRole('heading', { name: 'Node server drained by Ben' })).toBeVisible();
+    await page.getByRole('link', { name: /^Instances/ }).click();
+    await expect(page.getByRole('row', { name: /consul/ }).getByRole('button', { name: 'Drain' })).toHaveCount(0);
+    await row.getByRole('button', { name: 'End drain' }).click();
+    await confirm('End maintenance');
+    await expect(page.getByRole('dialog').getByRole('alert')).toContainText('the instance stays out of discovery');
+    await confirm('Done');
+
+    const changes = [
+        /web-1 on server taken out of maintenance by Ada/,
+        /server drained by Ben: kernel/,
+        /web-2 on server drained by Ben/,
+        /web-1 on server drained by Ada: <b>bad<\/b> disk/,
+    ];
+    const drains = records(page).filter({ hasText: 'Maintenance' });
+    for (const path of ['nodes/server/history', 'timeline?kind=changes', 'timeline']) {
+        await page.goto(`${agent.url}/ui/dc1/${path}`);
+        await expect(drains).toHaveText(changes);
+    }
+    await expect(records(page).nth(1)).toHaveText(/web instance web-3 check .* Passing → Critical/);
+    await picture('timeline');
+    await drains.first().getByRole('link', { name: 'web-1' }).click();
+    await expect(drains).toHaveText(changes.toSpliced(2, 1));
+    await page.goto(`${agent.url}/ui/dc1/overview`);
+    await expect(page.getByRole('list', { name: 'Recent changes' }).getByRole('listitem')).toContainText(changes);
 });

@@ -4,8 +4,8 @@ import { parseJson, request, withQuery } from './client';
 
 export const ACL_KINDS = ['token', 'policy', 'role', 'auth-method', 'binding-rule'] as const;
 
-/** The kinds of records that people and applications cause. */
-export const CHANGES = `key,node,service,config,trial,${ACL_KINDS},restore`;
+/** The kinds of records that people and applications cause. `maintenance` selects the drains among the checks. */
+export const CHANGES = `key,node,service,maintenance,config,trial,${ACL_KINDS},restore`;
 
 export type Kind =
     'key' | 'node' | 'service' | 'check' | 'config' | 'trial' | 'restore' | 'leader' | (typeof ACL_KINDS)[number];

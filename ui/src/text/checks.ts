@@ -1,5 +1,5 @@
 import type { Check } from '../api/records';
-import { byUrgency, healthOf, otherRoleIn } from './health';
+import { byUrgency, healthOf, otherRoleIn, reasonIn } from './health';
 import { errorOf } from './output';
 
 /** The check that reports a node's gossip status. */
@@ -47,7 +47,7 @@ const MAX_LEADING_NAME = 20;
 /** Summarizes a check as its name and its error. Pure. */
 export function summaryOf(check: Pick<Check, 'CheckID' | 'Name' | 'Notes' | 'Output' | 'Status'>): string {
     if (healthOf(check) === 'maintenance') {
-        const reason = check.Notes.startsWith('Maintenance mode is enabled') ? '' : check.Notes.trim();
+        const reason = reasonIn(check.Notes);
         return reason === '' ? 'In maintenance mode' : `In maintenance mode: ${reason}`;
     }
     if (healthOf(check) === 'other-role') {
@@ -67,7 +67,7 @@ export function summaryOf(check: Pick<Check, 'CheckID' | 'Name' | 'Notes' | 'Out
 
 /**
  * Summarizes a check for a service or instance row. A node check names its node, and a check without output shows the
- * suggested fix, if known. Pure.
+ * suggested fix, if known. A drain shows its reason. Pure.
  */
 export function causeOf(check: Check, remedy = ''): string {
     if (check.PeerName) {
@@ -83,7 +83,8 @@ export function causeOf(check: Check, remedy = ''): string {
     if (check.ServiceID === '') {
         return `${check.Node}: ${summaryOf(check)}`;
     }
-    return check.Output === '' && remedy !== '' ? remedy.replaceAll('`', '') : summaryOf(check);
+    const isUnexplained = check.Output === '' && healthOf(check) !== 'maintenance';
+    return isUnexplained && remedy !== '' ? remedy.replaceAll('`', '') : summaryOf(check);
 }
 
 /** Like `causeOf`, for the check that explains the state of a whole service. Pure. */

@@ -8,6 +8,13 @@ export function maintenanceCheckId(id: string | undefined): string {
     return id === undefined ? MAINTENANCE_OF_NODE : MAINTENANCE_OF_SERVICE + id;
 }
 
+/** Whether a check ID is that of a drain, which an operator starts and ends and no probe reports. */
+export const isMaintenance = (checkId: string) =>
+    checkId === MAINTENANCE_OF_NODE || checkId.startsWith(MAINTENANCE_OF_SERVICE);
+
+/** Returns the reason in a maintenance check's notes, or an empty string if the operator gave none. */
+export const reasonIn = (notes: string) => (notes.startsWith('Maintenance mode is enabled') ? '' : notes.trim());
+
 const RANK: Record<Health, number> = { passing: 0, warning: 1, 'other-role': 2, critical: 3, maintenance: 4 };
 
 /** Servers have the same pattern, in `OtherRole.java`. */
@@ -18,7 +25,7 @@ export const otherRoleIn = (output = '') => OTHER_ROLE.exec(output)?.[1];
 
 /** Returns a check's health, distinguishing maintenance mode and a database's other role from a failure. */
 export function healthOf(check: CheckSummary): Health {
-    if (check.CheckID === MAINTENANCE_OF_NODE || check.CheckID.startsWith(MAINTENANCE_OF_SERVICE)) {
+    if (isMaintenance(check.CheckID)) {
         return 'maintenance';
     }
     if (check.Status === 'critical' && (check.OtherRole || otherRoleIn(check.Output))) {

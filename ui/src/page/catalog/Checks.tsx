@@ -8,8 +8,9 @@ import { Since } from '../../part/Since';
 import { Status } from '../../part/Status';
 import { Visible } from '../../part/Visible';
 import { isFlapping, worstFirst } from '../../text/checks';
-import { healthOf } from '../../text/health';
+import { healthOf, isMaintenance, reasonIn } from '../../text/health';
 import { formatOutput } from '../../text/output';
+import { DrainTitle } from '../history/DrainTitle';
 import { Flapping } from './Badges';
 import './Checks.css';
 
@@ -48,6 +49,8 @@ interface OneCheckProps {
 
 function OneCheck({ check, causes, isOfNode }: OneCheckProps): JSX.Element {
     const cause = causes(check);
+    const isDrain = isMaintenance(check.CheckID);
+    const notes = isDrain ? reasonIn(check.Notes) : check.Notes;
     const facts = [
         isOfNode && 'node check',
         check.Sidecar && 'sidecar check',
@@ -65,11 +68,9 @@ function OneCheck({ check, causes, isOfNode }: OneCheckProps): JSX.Element {
                         <Since since={cause.Since} before={cause.Before} />
                     </span>
                 )}
-                <h2>
-                    <Visible text={check.Name || check.CheckID} />
-                </h2>
+                <h2>{isDrain ? <DrainTitle check={check} /> : <Visible text={check.Name || check.CheckID} />}</h2>
                 {isFlapping(check) && <Flapping />}
-                <span class="soft">{facts.join(', ')}</span>
+                {!isDrain && <span class="soft">{facts.join(', ')}</span>}
             </div>
             {healthOf(check) === 'other-role' && (
                 <p>
@@ -82,9 +83,9 @@ function OneCheck({ check, causes, isOfNode }: OneCheckProps): JSX.Element {
                     <Sentence text={cause.Cure} />
                 </p>
             )}
-            {check.Notes && (
+            {notes && (
                 <p class="check-notes soft">
-                    <Visible text={check.Notes} hasLines />
+                    <Visible text={notes} hasLines />
                 </p>
             )}
             {check.Output === '' && check.Status !== 'passing' && healthOf(check) !== 'maintenance' && (

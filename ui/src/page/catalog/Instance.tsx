@@ -17,6 +17,7 @@ import { toReadInstances } from '../../session/permissions';
 import { isAgentless } from '../../text/agentless';
 import { placeOf } from '../../text/place';
 import { quote } from '../../text/serverFilter';
+import { InstanceHistory } from '../history/ObjectHistory';
 import { SuspectedTrial } from '../history/SuspectedTrial';
 import { ExposedPaths, Upstreams } from '../mesh/ProxyConfig';
 import { NotFound } from '../NotFound';
@@ -24,7 +25,7 @@ import { InstanceReports, ReportStatus } from '../reports/InstanceReports';
 import { ClusterOwned } from './Badges';
 import { Checks } from './Checks';
 import { InstanceAddress } from './InstanceAddress';
-import { combinedHealth, instanceRow } from './instanceRows';
+import { canDrain, combinedHealth, instanceRow } from './instanceRows';
 import { Lease } from './Lease';
 import { Listing } from './Listing';
 import { Maintenance } from './Maintenance';
@@ -37,7 +38,7 @@ const MESH_TABS = [
     { path: 'upstreams', name: 'Upstreams' },
     { path: 'exposed-paths', name: 'Exposed paths' },
 ];
-const TABS = ['health-checks', 'addresses', 'metadata', ...MESH_TABS.map(({ path }) => path)];
+const TABS = ['health-checks', 'addresses', 'metadata', 'history', ...MESH_TABS.map(({ path }) => path)];
 
 /** A service instance with its checks, addresses and metadata. */
 export function Instance(): JSX.Element {
@@ -71,9 +72,8 @@ export function Instance(): JSX.Element {
             actions={
                 row && (
                     <>
-                        {/* The servers manage their own service. */}
-                        {row.service !== 'consul' && (
-                            <Maintenance node={row.node} id={row.id} instances={[row]} checks={found.Checks} />
+                        {canDrain(row) && (
+                            <Maintenance node={row.node} id={row.id} instances={[row]} checks={row.checks} />
                         )}
                         <RemoveInstance row={row} />
                     </>
@@ -83,6 +83,7 @@ export function Instance(): JSX.Element {
             {error && <NamedProblem error={error} name={service} />}
             {value === undefined && !error && <Loading />}
             {value && !found && <Gone service={service} id={id} node={node} />}
+            {value && !found && current === 'history' && <InstanceHistory service={service} node={node} id={id} />}
             {found && row && (
                 <>
                     <FactRow
@@ -115,6 +116,7 @@ export function Instance(): JSX.Element {
                                 count: sizeOf(found.Service.TaggedAddresses),
                             },
                             { path: 'metadata', name: 'Metadata', count: sizeOf(found.Service.Meta) },
+                            { path: 'history', name: 'History' },
                             ...(isInMesh || MESH_TABS.some(({ path }) => path === current) ? MESH_TABS : []),
                         ]}
                     />
@@ -126,6 +128,7 @@ export function Instance(): JSX.Element {
                     )}
                     {current === 'addresses' && <Pairs what="tagged addresses" pairs={placesOf(found)} />}
                     {current === 'metadata' && <Pairs what="metadata" pairs={found.Service.Meta} />}
+                    {current === 'history' && <InstanceHistory service={service} node={node} id={id} />}
                     {current === 'upstreams' && <Upstreams instance={found} />}
                     {current === 'exposed-paths' && <ExposedPaths instance={found} />}
                 </>

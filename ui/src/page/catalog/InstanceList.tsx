@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import { useMemo } from 'preact/hooks';
+import { useMemo, useState } from 'preact/hooks';
 import type { Causes } from '../../api/explain';
 import type { Health } from '../../api/records';
 import { type Column, List } from '../../part/List';
@@ -15,7 +15,8 @@ import { isAgentless } from '../../text/agentless';
 import { causeOf } from '../../text/checks';
 import { ClusterOwned, Flapping } from './Badges';
 import { InstanceAddress } from './InstanceAddress';
-import { combinedHealth, INSTANCE_ORDERS, type InstanceRow, propertiesOfInstance } from './instanceRows';
+import { canDrain, combinedHealth, INSTANCE_ORDERS, type InstanceRow, propertiesOfInstance } from './instanceRows';
+import { MaintenanceButton, type MaintenanceChange, MaintenanceDialog } from './Maintenance';
 import './catalog.css';
 import './InstanceList.css';
 import { Visible } from '../../part/Visible';
@@ -34,6 +35,7 @@ export function InstanceList({ rows, causes, isOfNode = false }: InstanceListPro
     const [status] = useParameter('status');
     const sort = useParameter('sort', 'Status:asc');
     const isNarrow = useNarrow();
+    const [change, setChange] = useState<MaintenanceChange | undefined>(undefined);
     const hasFailures = rows.some((row) => row.worst);
     const isWanted = useMemo(() => (row: InstanceRow) => isAmong(combinedHealth(row), status), [status]);
     const shown = useRows({
@@ -58,7 +60,10 @@ export function InstanceList({ rows, causes, isOfNode = false }: InstanceListPro
                 <List
                     label="Instances"
                     rows={shown}
-                    columns={columnsOf(causes, isOfNode, isNarrow, hasFailures)}
+                    columns={[
+                        ...columnsOf(causes, isOfNode, isNarrow, hasFailures),
+                        ...(rows.some(canDrain) ? [actions(setChange)] : []),
+                    ]}
                     keyOf={keyOf}
                     to={addressOfInstance}
                     sort={sort}
@@ -67,6 +72,7 @@ export function InstanceList({ rows, causes, isOfNode = false }: InstanceListPro
                     detailOnPhone={(row) => <Visible text={row.worst ? causeOf(row.worst) : row.address} />}
                 />
             )}
+            {change && <MaintenanceDialog {...change} onClose={() => setChange(undefined)} />}
         </>
     );
 }
@@ -117,6 +123,26 @@ function columnsOf(
             cell: (row) => <InstanceAddress row={row} />,
         },
     ];
+}
+
+function actions(onSwitch: (change: MaintenanceChange) => void): Column<InstanceRow> {
+    return {
+        name: 'Actions',
+        width: '88px',
+        cell: (row) =>
+            canDrain(row) && (
+                <span class="instance-actions no-print">
+                    <MaintenanceButton
+                        node={row.node}
+                        id={row.id}
+                        instances={[row]}
+                        checks={row.checks}
+                        isInRow
+                        onClick={onSwitch}
+                    />
+                </span>
+            ),
+    };
 }
 
 const NODE: Column<InstanceRow> = {

@@ -31,41 +31,53 @@ interface MaintenanceProps {
     readonly checks: readonly Check[] | null;
 }
 
-/** The maintenance switch of a node or instance. */
-export function Maintenance({ node, id, instances, isFiltered = false, checks }: MaintenanceProps): JSX.Element {
-    const hasAgent = checks?.some((check) => check.CheckID === SERF_HEALTH) ?? false;
-    const target = { datacenter: useDatacenter(), node, hasAgent, ...(id !== undefined && { id }) };
-    const isOn = checks?.some((check) => check.CheckID === maintenanceCheckId(id)) ?? false;
-    const needs = id === undefined ? toWrite('node', node) : toWrite('service', instances[0]?.service);
-    // Fixed when the dialog opens, so that a concurrent change cannot turn its button into the opposite.
-    const [enable, setEnable] = useState<boolean | undefined>(undefined);
-    return (
-        <>
-            <Action needs={needs} onClick={() => setEnable(!isOn)}>
-                {isOn ? 'End maintenance' : 'Start maintenance'}
-            </Action>
-            {enable !== undefined && (
-                <MaintenanceDialog
-                    target={target}
-                    enable={enable}
-                    instances={instances}
-                    isFiltered={isFiltered}
-                    onClose={() => setEnable(undefined)}
-                />
-            )}
-        </>
-    );
-}
-
-interface DialogProps {
+/** A requested change. It is fixed when the dialog opens, so that a concurrent change cannot turn it into the opposite. */
+export interface MaintenanceChange {
     readonly target: MaintenanceTarget;
     readonly enable: boolean;
     readonly instances: readonly DrainedInstance[];
     readonly isFiltered: boolean;
+}
+
+/** The maintenance switch of a node or instance, with its dialog. */
+export function Maintenance(props: MaintenanceProps): JSX.Element {
+    const [change, setChange] = useState<MaintenanceChange | undefined>(undefined);
+    return (
+        <>
+            <MaintenanceButton {...props} onClick={setChange} />
+            {change && <MaintenanceDialog {...change} onClose={() => setChange(undefined)} />}
+        </>
+    );
+}
+
+interface ButtonProps extends MaintenanceProps {
+    readonly isInRow?: boolean;
+    readonly onClick: (change: MaintenanceChange) => void;
+}
+
+/** The switch without its dialog. A list shows the dialog itself, because a drain may move the row out of view. */
+export function MaintenanceButton(props: ButtonProps): JSX.Element {
+    const { node, id, instances, isFiltered = false, checks, isInRow = false, onClick } = props;
+    const hasAgent = checks?.some((check) => check.CheckID === SERF_HEALTH) ?? false;
+    const target = { datacenter: useDatacenter(), node, hasAgent, ...(id !== undefined && { id }) };
+    const enable = !checks?.some((check) => check.CheckID === maintenanceCheckId(id));
+    const [start, end] = isInRow ? ['Drain', 'End drain'] : ['Start maintenance', 'End maintenance'];
+    return (
+        <Action
+            needs={id === undefined ? toWrite('node', node) : toWrite('service', instances[0]?.service)}
+            class={isInRow ? 'button small' : 'button'}
+            onClick={() => onClick({ target, enable, instances, isFiltered })}
+        >
+            {enable ? start : end}
+        </Action>
+    );
+}
+
+interface DialogProps extends MaintenanceChange {
     readonly onClose: () => void;
 }
 
-function MaintenanceDialog({ target, enable, instances, isFiltered, onClose }: DialogProps): JSX.Element {
+export function MaintenanceDialog({ target, enable, instances, isFiltered, onClose }: DialogProps): JSX.Element {
     const { datacenter, node, id, hasAgent } = target;
     const [reason, setReason] = useState('');
     const { run, error, isBusy } = useSubmit();

@@ -14,6 +14,8 @@ export interface InstanceRow {
     /** The health of the instance's own checks and its sidecar's, excluding node checks. */
     readonly health: Health;
     readonly nodeHealth: Health;
+    /** Includes the node's checks. */
+    readonly checks: readonly Check[] | null;
     /** The most urgent check, or undefined if all pass. */
     readonly worst: Check | undefined;
     /** The address that clients connect to. It has no port if a config entry defines the listeners. */
@@ -61,6 +63,7 @@ export function instanceRow({ Node, Service, Checks }: Instance): InstanceRow {
         isFlapping: own.some(isFlapping),
         health: worstOf(own),
         nodeHealth: worstOf(ofNode),
+        checks: Checks,
         worst: causeAmong(Checks ?? []),
         address:
             Service.SocketPath ||
@@ -69,6 +72,9 @@ export function instanceRow({ Node, Service, Checks }: Instance): InstanceRow {
         meta: Service.Meta ?? {},
     };
 }
+
+/** A peer manages an imported instance, and the servers manage their own service. */
+export const canDrain = (row: InstanceRow) => !row.isImported && row.service !== 'consul';
 
 /** The health that clients see: the worse of the instance's and its node's. */
 export function combinedHealth(row: InstanceRow): Health {

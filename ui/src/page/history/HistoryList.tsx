@@ -32,6 +32,8 @@ interface HistoryListProps {
     readonly until?: number | undefined;
     /** Filter terms to apply to the selected records. */
     readonly filter?: string;
+    /** Narrows the selection. Must be stable across renders. */
+    readonly only?: (record: HistoryRecord) => boolean;
     /** Lists every record, whatever `RepeatsChoice` says. */
     readonly listsRepeats?: boolean;
     /** A folder that can be rolled back as a whole. */
@@ -50,7 +52,7 @@ const UNAVAILABLE = [404, 410, 501];
 
 /** The history of the selected objects by day, newest first. */
 export function HistoryList(props: HistoryListProps): JSX.Element {
-    const { selection, reads, since = 0, until, filter = '', listsRepeats = false, folder } = props;
+    const { selection, reads, since = 0, until, filter = '', only, listsRepeats = false, folder } = props;
     const collapses = useParameter('repeats')[0] !== 'all' && !listsRepeats;
     const dc = useDatacenter();
     // Servers reject a `since` that is older than their journal, so it is applied here.
@@ -58,11 +60,14 @@ export function HistoryList(props: HistoryListProps): JSX.Element {
         ...selection,
         until: until && new Date(until).toISOString(),
         collapse: collapses || undefined,
-        limit: filter === '' ? undefined : FILTERED_PAGE_SIZE,
+        limit: filter === '' && !only ? undefined : FILTERED_PAGE_SIZE,
         dc,
     });
     const own = useSession()?.accessor;
-    const digest = useMemo(() => digestOf(filter, collapses, WANTED_ROWS, { own }), [filter, collapses, own]);
+    const digest = useMemo(
+        () => digestOf(filter, collapses, WANTED_ROWS, { own, only }),
+        [filter, collapses, own, only],
+    );
     const { value, error, loadOlder } = useHistory(path, until === undefined, undefined, digest);
     const [rollback, setRollback] = useState<RollbackTarget | undefined>(undefined);
     const paging = useSubmit();

@@ -1,7 +1,11 @@
 import type { JSX } from 'preact';
+import { useCallback } from 'preact/hooks';
+import type { HistoryRecord } from '../../api/history';
 import { Choice } from '../../part/Search';
 import { useParameter } from '../../route/router';
 import { toRead, toReadInstances } from '../../session/permissions';
+import { isAgentless } from '../../text/agentless';
+import { instanceOf } from './describe';
 import { HistoryList, RepeatsChoice } from './HistoryList';
 
 /** The History tabs. */
@@ -30,7 +34,7 @@ const CONFIG_KINDS = ['defaults', 'intentions', 'resolver', 'router', 'splitter'
 
 const SERVICE_KINDS = [
     ['', 'Instances and health'],
-    ['service', 'Instances'],
+    ['service,maintenance', 'Instances'],
     ['check', 'Health transitions'],
     ...CONFIG_KINDS.map((kind) => [kind, `Config entry: ${kind}`] as const),
 ] as const;
@@ -48,9 +52,30 @@ export function ServiceHistory({ service }: { service: string }): JSX.Element {
     );
 }
 
+/** Includes the node's own checks, which also decide whether the instance gets traffic. */
+export function InstanceHistory({ service, node, id }: { service: string; node: string; id: string }): JSX.Element {
+    const only = useCallback(
+        (record: HistoryRecord) => record.Name === '' || (record.Name === service && instanceOf(record) === id),
+        [service, id],
+    );
+    return (
+        <>
+            <div class="row no-print">
+                <RepeatsChoice />
+            </div>
+            <HistoryList
+                // The agentless node has no checks of its own, but may have thousands of instances.
+                selection={{ kind: 'service,check', node, name: isAgentless(node) ? service : undefined }}
+                reads={toReadInstances(service, node)}
+                only={only}
+            />
+        </>
+    );
+}
+
 const NODE_KINDS = [
     ['', 'Node, instances and health'],
-    ['node,service', 'Node and instances'],
+    ['node,service,maintenance', 'Node and instances'],
     ['check', 'Health transitions'],
 ] as const;
 

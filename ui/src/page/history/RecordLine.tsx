@@ -3,7 +3,7 @@ import type { HistoryRecord } from '../../api/history';
 import { Icon } from '../../part/Icon';
 import { Visible } from '../../part/Visible';
 import { useSession } from '../../session/useSession';
-import { AUTHOR_HINT, authorOf, hasHiddenAuthor } from './describe';
+import { AUTHOR_HINT, bylineOf, hasHiddenAuthor } from './describe';
 
 interface RecordLineProps {
     readonly record: HistoryRecord;
@@ -27,7 +27,7 @@ export function RecordLine({ record, label, toggle, children }: RecordLineProps)
             <span class={`tag history-kind-${record.Kind}`}>{label}</span>
             <div class="history-text">{children}</div>
             <span class="history-author soft" title={hasHiddenAuthor(record, own) ? AUTHOR_HINT : undefined}>
-                <Visible text={authorOf(record, own)} />
+                <Visible text={bylineOf(record, own)} />
             </span>
             {toggle && (
                 <button

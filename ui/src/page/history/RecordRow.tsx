@@ -6,9 +6,10 @@ import { Status } from '../../part/Status';
 import { Visible } from '../../part/Visible';
 import { Link } from '../../route/router';
 import { toRollBack } from '../../session/permissions';
+import { useSession } from '../../session/useSession';
 import { counted } from '../../text/numbers';
 import { errorOf } from '../../text/output';
-import { actionOf, field, healthOfVersion, keyOf, labelOf, subjectOf } from './describe';
+import { actionOf, field, healthOfVersion, isOfHealth, keyOf, labelOf, subjectOf } from './describe';
 import { RecordDiff } from './RecordDiff';
 import { Message, RecordLine } from './RecordLine';
 import { RepeatCount } from './RepeatCount';
@@ -36,6 +37,7 @@ export interface RecordRowProps {
 export function RecordRow({ record, folded = [], folder, isNested, onRollBack }: RecordRowProps): JSX.Element {
     const [isOpen, setOpen] = useState(false);
     const [isUnfolded, setUnfolded] = useState(false);
+    const own = useSession()?.accessor;
     const { Kind: kind, Name, Index, Author } = record;
 
     const trial = trialOf(record);
@@ -49,8 +51,8 @@ export function RecordRow({ record, folded = [], folder, isNested, onRollBack }:
                     hasDiff ? { name: trial ? 'Details' : 'Diff', isOpen, onToggle: () => setOpen(!isOpen) } : undefined
                 }
             >
-                <Subject record={record} /> <Visible text={actionOf(record)} />
-                <RepeatCount record={record} /> {kind === 'check' && <Transition record={record} />}
+                <Subject record={record} /> <Visible text={actionOf(record, own)} />
+                <RepeatCount record={record} /> {isOfHealth(record) && <Transition record={record} />}
                 {folded.length > 0 && (
                     <button
                         type="button"

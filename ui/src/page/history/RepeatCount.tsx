@@ -5,6 +5,7 @@ import { firstTimeOf } from '../../api/repeats';
 import { Link } from '../../route/router';
 import { count } from '../../text/numbers';
 import { lengthOf } from '../../text/time';
+import { isOfHealth } from './describe';
 import { filterFor } from './timelineQuery';
 
 /** Says how many changes a collapsed row stands for, and links to all of them. */
@@ -21,7 +22,7 @@ export function RepeatCount({ record }: { record: HistoryRecord }): JSX.Element 
                 class="tag history-repeats"
                 title="Show every record"
             >
-                {count(record.Repeats + 1)} {record.Kind === 'check' ? 'changes' : 'times'} in{' '}
+                {count(record.Repeats + 1)} {isOfHealth(record) ? 'changes' : 'times'} in{' '}
                 {lengthOf(Math.max(1000, span))}
             </Link>
         </>

@@ -16,7 +16,7 @@ const KINDS = [
     ['leader', 'Leader changes', 'leader'],
     ['keys', 'Keys', 'key'],
     ['trials', 'Canary trials', 'trial'],
-    ['catalog', 'Services and nodes', 'node,service'],
+    ['catalog', 'Services and nodes', 'node,service,maintenance'],
     ['config', 'Config entries', 'config'],
     ['acl', 'ACLs', `${ACL_KINDS}`],
 ] as const;

@@ -2,7 +2,7 @@ import type { Digest } from '../../api/HistoryFeed';
 import type { HistoryRecord } from '../../api/history';
 import { collapseRepeats, trimRepeats } from '../../api/repeats';
 import { filterOf, type Properties } from '../../text/match';
-import { authorOf, labelOf, subjectOf } from './describe';
+import { authorOf, instanceOf, labelOf, subjectOf } from './describe';
 import { foldSyncs, indexBelowLongSync, LISTED_KEYS } from './syncs';
 import { trialOf } from './trials';
 
@@ -14,6 +14,7 @@ const propertiesOf = (record: HistoryRecord, own: string | undefined): Propertie
             record.Name,
             subjectOf(record).name,
             record.ID,
+            instanceOf(record),
             ...Keys,
             ...Canaries.flatMap((each) => [each.ServiceName, each.ServiceID]),
         ],
@@ -29,15 +30,18 @@ interface DigestOptions {
     readonly own?: string | undefined;
     /** How many records of a sync are enough. */
     readonly listedKeys?: number;
+    /** Selects the records that the servers cannot. */
+    readonly only?: ((record: HistoryRecord) => boolean) | undefined;
 }
 
 /** Keeps the records that match a filter and, if the list collapses, only a few of each series or sync. Pure. */
 export function digestOf(filter: string, collapses: boolean, wantedRows: number, options: DigestOptions = {}): Digest {
-    const { own, listedKeys = LISTED_KEYS } = options;
+    const { own, listedKeys = LISTED_KEYS, only } = options;
     const matches = filterOf(filter);
     return {
         reduce: (records) => {
-            const kept = filter === '' ? records : records.filter((record) => matches(propertiesOf(record, own)));
+            const selected = only ? records.filter(only) : records;
+            const kept = filter === '' ? selected : selected.filter((record) => matches(propertiesOf(record, own)));
             return collapses ? trimRepeats(kept) : kept;
         },
         rowsIn: (records) =>

@@ -11,6 +11,7 @@ const record = (second: number, Kind: string, ID: string, Op: string, Status = '
         Node: 'n',
         ID,
         Op,
+        Author: { Cause: 'probe', AccessorID: `token of ${ID}`, Description: '', Address: '' },
         Before: null,
         After: { Status, ServiceID },
     }) as unknown as HistoryRecord;
@@ -32,4 +33,28 @@ it('folds checks into their registration, and equal transitions into one row', (
         'other',
         'web-1,own',
     ]);
+});
+
+const by = (AccessorID: string, Address: string, each: HistoryRecord): HistoryRecord => ({
+    ...each,
+    Author: { Cause: 'request', AccessorID, Description: '', Address },
+});
+
+it.each([
+    ['one token', 'a', 'a', '10.0.0.2', 1],
+    ['two tokens', 'a', 'b', '10.0.0.1', 2],
+    ['two clients without tokens', '', '', '10.0.0.2', 2],
+])('shows every author of equal transitions by %s', (_name, first, second, address, rows) => {
+    const records = [
+        by(first, '10.0.0.1', record(2, 'check', 'a', 'update', 'critical')),
+        by(second, address, record(1, 'check', 'b', 'update', 'critical', 'web-2')),
+    ];
+    expect(foldChecks(records)).toHaveLength(rows);
+});
+
+it('gives each drain its own row, even among equal checks by its author', () => {
+    const records = ['_service_maintenance:web-1', '_service_maintenance:web-2', 'ready', '_node_maintenance'].map(
+        (id) => by('alice', '', record(1, 'check', id, 'create', 'critical')),
+    );
+    expect(foldChecks(records).map((row) => row.record)).toEqual(records);
 });

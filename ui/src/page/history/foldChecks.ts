@@ -1,5 +1,5 @@
 import type { HistoryRecord } from '../../api/history';
-import { field } from './describe';
+import { actorOf, field, instanceOf, isOfHealth } from './describe';
 
 /** A row of a history list. */
 export interface Entry {
@@ -13,7 +13,7 @@ const SAME_EVENT_MS = 60_000;
 
 /**
  * Folds checks into the row of the instance that they were registered or deregistered with, and a run of equal health
- * transitions into its newest. Pure.
+ * transitions by one author into its newest. A drain is no health transition, so each has its own row. Pure.
  */
 export function foldChecks(records: readonly HistoryRecord[]): readonly Entry[] {
     const entries = records.map((record): Entry => ({ record, folded: [] }));
@@ -27,8 +27,7 @@ export function foldChecks(records: readonly HistoryRecord[]): readonly Entry[] 
     for (const entry of entries) {
         const { record } = entry;
         const previous = rows.at(-1);
-        const owner =
-            record.Kind === 'check' && owners.get(writeKey(record, field(record.After ?? record.Before, 'ServiceID')));
+        const owner = record.Kind === 'check' && owners.get(writeKey(record, instanceOf(record)));
         if (owner) {
             owner.folded.push(record);
         } else if (previous && isSameTransition(previous.record, record)) {
@@ -42,8 +41,9 @@ export function foldChecks(records: readonly HistoryRecord[]): readonly Entry[] 
 
 function isSameTransition(a: HistoryRecord, b: HistoryRecord): boolean {
     return (
-        a.Kind === 'check' &&
-        b.Kind === 'check' &&
+        isOfHealth(a) &&
+        isOfHealth(b) &&
+        actorOf(a) === actorOf(b) &&
         a.Name === b.Name &&
         field(a.Before, 'Status') === field(b.Before, 'Status') &&
         field(a.After, 'Status') === field(b.After, 'Status') &&

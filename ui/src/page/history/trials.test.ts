@@ -25,16 +25,20 @@ const START = trial(100, '');
 const END = trial(200, 'stored');
 
 it('describes a trial apart from the sync that stores it', () => {
-    expect([START, END].map(actionOf)).toEqual(['trial started with e1 on app', 'trial stored']);
+    expect([START, END].map((record) => actionOf(record, undefined))).toEqual([
+        'trial started with e1 on app',
+        'trial stored',
+    ]);
     expect(isOfSync(END)).toBe(false);
 });
 
 it('suspects a trial only if its canary began to fail at that time', () => {
-    const failure = (seconds: number, ServiceID = 'e1') => [
-        { Node: 'app', ServiceID, Since: timeAt(seconds) } as Cause,
+    const failure = (seconds: number, ServiceID = 'e1', CheckID = 'ready') => [
+        { Node: 'app', ServiceID, CheckID, Since: timeAt(seconds) } as Cause,
     ];
     expect([99, 100, 500, 501].map((at) => trialBehind(failure(at), [END, START]).length)).toEqual([0, 2, 2, 0]);
     expect(trialBehind(failure(150, 'e2'), [END, START])).toEqual([]);
+    expect(trialBehind(failure(150, 'e1', '_service_maintenance:e1'), [END, START])).toEqual([]);
     expect(trialBehind(failure(900), [START])).toEqual([START]);
     expect(trialBehind(failure(900), [{ ...END, Kind: 'restore', ID: '7' }, START])).toEqual([]);
 });

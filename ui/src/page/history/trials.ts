@@ -1,6 +1,7 @@
 import type { Candidate } from '../../api/candidates';
 import type { Cause } from '../../api/explain';
 import type { HistoryRecord } from '../../api/history';
+import { isMaintenance } from '../../text/health';
 
 /** Interprets the records of `kv sync -canary`. Pure. */
 
@@ -25,7 +26,10 @@ export function trialText(trial: Trial): string {
 /** A check may need this long after a trial's end to notice the damage. */
 const AFTERMATH_MS = 5 * 60_000;
 
-/** Returns the records of the newest trial during which one of its canaries began to fail. Both lists are newest first. */
+/**
+ * Returns the records of the newest trial during which one of its canaries began to fail, which a drain is not. Both
+ * lists are newest first.
+ */
 export function trialBehind(causes: readonly Cause[], records: readonly HistoryRecord[]): readonly HistoryRecord[] {
     const found = records.find((start) => {
         const trial = trialOf(start);
@@ -40,6 +44,7 @@ export function trialBehind(causes: readonly Cause[], records: readonly HistoryR
         const from = Date.parse(start.Time) - 999;
         const to = end ? Date.parse(end.Time) + AFTERMATH_MS : Number.POSITIVE_INFINITY;
         return causes
+            .filter(({ CheckID }) => !isMaintenance(CheckID))
             .filter(({ Since }) => Date.parse(Since) >= from && Date.parse(Since) <= to)
             .some(({ Node, ServiceID }) =>
                 trial.Canaries.some((each) => each.Node === Node && each.ServiceID === ServiceID),

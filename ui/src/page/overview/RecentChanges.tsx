@@ -8,7 +8,7 @@ import { Visible } from '../../part/Visible';
 import { Link, useDatacenter } from '../../route/router';
 import { useSession } from '../../session/useSession';
 import { clockTime, lengthOf } from '../../text/time';
-import { actionOf, authorOf, labelOf, rowKeyOf } from '../history/describe';
+import { actionOf, bylineOf, labelOf, rowKeyOf } from '../history/describe';
 import { digestOf } from '../history/digest';
 import { AuthorHint, Message } from '../history/RecordLine';
 import { Subject } from '../history/RecordRow';
@@ -57,14 +57,14 @@ export function RecentChanges(): JSX.Element | null {
                                     />
                                 ) : (
                                     <>
-                                        <Subject record={record} /> <Visible text={actionOf(record)} />
+                                        <Subject record={record} /> <Visible text={actionOf(record, own)} />
                                         <RepeatCount record={record} />
                                     </>
                                 )}
                             </span>
                             <p class="soft text push" title={clockTime(record.Time)}>
                                 <Visible
-                                    text={[authorOf(record, own), `${lengthOf(now - Date.parse(record.Time))} ago`]
+                                    text={[bylineOf(record, own), `${lengthOf(now - Date.parse(record.Time))} ago`]
                                         .filter(Boolean)
                                         .join(' · ')}
                                 />
