@@ -2,7 +2,7 @@ package dev.praetor.agent.cache;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.agent.acl.LocalPermissions;
-import dev.praetor.agent.limit.PacedRouter;
+import dev.praetor.agent.limit.Pacer;
 import dev.praetor.agent.limit.RateLimit;
 import dev.praetor.base.memory.BoundedCache;
 import dev.praetor.base.memory.HeapShare;
@@ -182,8 +182,8 @@ public final class AgentCache implements AutoCloseable {
         // A public entry outlives its first reader, and must not keep that reader's token.
         String token = request.kind() == CacheRequest.Kind.PUBLIC ? "" : options.token();
         // An entry keeps the source of its first reader, so each entry is paced separately.
-        Router paced = new PacedRouter(router, fetchLimit, clock, timers);
-        CacheSource<Q, R> source = new CacheSource<>(paced, request, token, options.filter());
+        Pacer pacer = new Pacer(fetchLimit, clock, timers);
+        CacheSource<Q, R> source = new CacheSource<>(router, pacer, request, token, options.filter());
         QueryOptions keyOptions =
                 new QueryOptionsBuilder().filter(options.filter()).build();
         Key key = new Key(request.method().name(), request.request().apply(keyOptions), token, request.variant());

@@ -1,6 +1,7 @@
 package dev.praetor.agent.cache;
 
 import dev.praetor.agent.follow.BlockingQueryLoop;
+import dev.praetor.agent.limit.Pacer;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.request.CatalogResponse;
 import dev.praetor.model.request.QueryMeta;
@@ -14,11 +15,11 @@ import dev.praetor.protocol.RpcResponse;
 import java.time.Duration;
 
 /**
- * Fetches the responses for one cache entry, using a fixed request and token. Immutable.
+ * Fetches the responses for one cache entry, using a fixed request and token. Thread-safe.
  *
  * @param filter the request's filter expression
  */
-record CacheSource<Q, R>(Router router, CacheRequest<Q, R> request, String token, String filter) {
+record CacheSource<Q, R>(Router router, Pacer pacer, CacheRequest<Q, R> request, String token, String filter) {
 
     /** The approximate ratio of a message's memory use (objects and cached encodings) to its msgpack size. */
     static final int COPIES = 3;
@@ -59,7 +60,8 @@ record CacheSource<Q, R>(Router router, CacheRequest<Q, R> request, String token
     }
 
     private Reply<RpcResponse<R>> send(QueryOptions options) {
-        return router.call(request.method(), request.request().apply(options), Caller.SELF);
+        Q query = request.request().apply(options);
+        return pacer.run(() -> router.call(request.method(), query, Caller.SELF));
     }
 
     /** Returns the request's msgpack size in bytes, including the token and the filter. */

@@ -6,34 +6,23 @@ import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.ManualTimers;
-import dev.praetor.model.request.KeyRequestCodec;
-import dev.praetor.protocol.Caller;
-import dev.praetor.protocol.KvMethods;
-import dev.praetor.protocol.Method;
-import dev.praetor.protocol.Router;
-import dev.praetor.protocol.RpcResponse;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-class PacedRouterTest {
+class PacerTest {
 
     private final ManualClock clock = new ManualClock();
     private final ManualTimers timers = new ManualTimers(clock);
     private RateLimit limit = new RateLimit(0.5, 2);
     private int sent;
 
-    private final Router servers = new Router() {
-        @Override
-        public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
-            sent++;
-            return new PendingReply<>();
-        }
-    };
-
-    private final Router paced = new PacedRouter(servers, () -> limit, clock, timers);
+    private final Pacer pacer = new Pacer(() -> limit, clock, timers);
 
     private Reply<?> call() {
-        Reply<?> reply = paced.call(KvMethods.GET, KeyRequestCodec.ZERO, Caller.SELF);
+        Reply<?> reply = pacer.run(() -> {
+            sent++;
+            return new PendingReply<>();
+        });
         reply.whenDone(_ -> {});
         return reply;
     }
