@@ -9,7 +9,6 @@ import dev.praetor.agent.http.Routes;
 import dev.praetor.agent.http.handler.agent.LocalApi;
 import dev.praetor.agent.local.LocalState;
 import dev.praetor.agent.local.NodeIdentity;
-import dev.praetor.agent.telemetry.CountedRouter;
 import dev.praetor.agent.telemetry.MeteredRouter;
 import dev.praetor.agent.tls.AgentTls;
 import dev.praetor.base.Version;
@@ -95,10 +94,9 @@ final class AgentContext {
         router = metered(new DeferredCore(core));
     }
 
-    /** Adds the {@code client.*} metrics. A client agent serves some calls itself, so its core counts the RPCs. */
+    /** Adds the {@code client.api.*} metrics. */
     Router metered(Router toCore) {
-        Router counted = config.node().server() ? new CountedRouter(toCore, metrics) : toCore;
-        return new MeteredRouter(counted, metrics, config.node().name());
+        return new MeteredRouter(toCore, metrics, config.node().name());
     }
 
     RuntimeConfig current() {

@@ -6,12 +6,11 @@ import dev.praetor.agent.cluster.GossipPools;
 import dev.praetor.agent.cluster.HeartbeatPool;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.key.RpcKeys;
+import dev.praetor.agent.limit.Calls;
 import dev.praetor.agent.limit.RateLimit;
 import dev.praetor.agent.limit.RemoteCallLimit;
-import dev.praetor.agent.limit.ThrottledRouter;
 import dev.praetor.agent.stream.ClientReads;
 import dev.praetor.agent.stream.ConsulPeering;
-import dev.praetor.agent.telemetry.CountedRouter;
 import dev.praetor.agent.telemetry.GrpcTelemetry;
 import dev.praetor.agent.xds.AgentMesh;
 import dev.praetor.base.go.GoAddress;
@@ -108,7 +107,7 @@ record ClientCore(
         ServerRebalancer rebalancer = new ServerRebalancer(() -> List.of(health), probe::ping, timers, random);
         rebalancer.start();
         ServerClient direct = new ServerClient(connectionPool, health, times, time.clock());
-        // An RPC passes ClientReads, ThrottledRouter, ConsulPeering, TicketRouter and ClientRouter. A read that a
+        // An RPC passes ClientReads, Calls, ConsulPeering, TicketRouter and ClientRouter. A read that a
         // stream serves sends no RPC, so it must not count against the rate limit; a peering call that goes over gRPC
         // must.
         ClientRouter held = new ClientRouter(direct, hold);
@@ -120,7 +119,7 @@ record ClientCore(
                 health,
                 times,
                 timers);
-        Router router = new ThrottledRouter(
+        Calls calls = new Calls(
                 new RemoteCallLimit(peering, datacenter),
                 RateLimit.following(agent::current, RateLimit::ofRpcs),
                 agent.metrics,
@@ -138,11 +137,11 @@ record ClientCore(
             gate.open();
         }
         agent.timers.schedule(times.hold(), gate::endWait);
+        calls.observe(gate);
         ClientReads reads = new ClientReads(
                 config,
                 new ClientReads.Context(datacenter, agent.permissions, agent.metrics, time.clock(), timers, random),
-                new ClientReads.Servers(new CountedRouter(router, agent.metrics), dialer, health, probe),
-                gate,
+                new ClientReads.Servers(calls, dialer, health, probe),
                 GrpcTelemetry.ofClient(agent.metrics));
         return new ClientCore(
                 loops,

@@ -1,12 +1,13 @@
 package dev.praetor.agent;
 
 import dev.praetor.agent.acl.LocalPermissions;
+import dev.praetor.agent.limit.Calls;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.protocol.Method;
-import dev.praetor.protocol.ObservedRouter;
 import dev.praetor.protocol.Routing;
 import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.TryAgainException;
 import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.rpc.delivery.LeaderHold;
@@ -22,7 +23,7 @@ import java.util.function.BooleanSupplier;
  * a lookup that ends in the down policy is repeated, and fails with a retryable error once the wait has ended.
  * Thread-safe.
  */
-final class FirstServerGate implements LocalPermissions, ObservedRouter.Observer {
+final class FirstServerGate implements LocalPermissions, Calls.Observer {
 
     private final LocalPermissions resolver;
     private final LeaderHold hold;
@@ -47,7 +48,7 @@ final class FirstServerGate implements LocalPermissions, ObservedRouter.Observer
 
     /** Opens the gate. A server without a leader still responds to the other kinds of RPC. */
     @Override
-    public <Q> void responded(Method<Q, ?> method, Q request, Object response) {
+    public <Q> void responded(Method<Q, ?> method, Q request, RpcResponse<?> response) {
         if (!open && method.routing().kind() == Routing.Kind.LEADER) {
             open();
         }

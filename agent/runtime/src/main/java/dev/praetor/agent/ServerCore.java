@@ -11,12 +11,12 @@ import dev.praetor.agent.config.key.MeshKeys;
 import dev.praetor.agent.config.key.RpcKeys;
 import dev.praetor.agent.config.key.ServerKeys;
 import dev.praetor.agent.join.FirstStart;
+import dev.praetor.agent.limit.Calls;
 import dev.praetor.agent.limit.LimitedCalls;
 import dev.praetor.agent.limit.LimitedMethod;
 import dev.praetor.agent.limit.LimitedRouter;
 import dev.praetor.agent.limit.RateLimit;
 import dev.praetor.agent.limit.RpcRateLimiter;
-import dev.praetor.agent.limit.ThrottledRouter;
 import dev.praetor.agent.stream.RelayedStreams;
 import dev.praetor.agent.stream.SharedQueries;
 import dev.praetor.agent.stream.StreamedHealth;
@@ -227,7 +227,7 @@ record ServerCore(
      *       method has run. DNS, anti-entropy and the cache enter here.
      *   <li>{@link StreamedHealth} serves watches of other datacenters' services from views, and {@link SharedQueries}
      *       merges the identical watches that remain. They precede the limits, which count only the RPCs that are sent.
-     *   <li>{@link ThrottledRouter} applies {@code limits.rpc_rate} to this agent's own RPCs. It precedes the server's
+     *   <li>{@link Calls} applies {@code limits.rpc_rate} to this agent's own RPCs. It precedes the server's
      *       limit, as on a client agent, so an RPC that it rejects uses none of the server's allowance.
      *   <li>{@link LimitedRouter} applies {@code limits.request_limits}, which the server port shares. Peers enter
      *       here, because their calls are not the agent's own.
@@ -247,14 +247,14 @@ record ServerCore(
                 agent.clock);
         Router server = migration == null ? routerOf(agent.config, node) : migration.router();
         Router limited = new LimitedRouter(server, limiter);
-        Router throttled = new ThrottledRouter(
-                limited, RateLimit.following(agent::current, RateLimit::ofRpcs), agent.metrics, agent.clock);
+        Calls calls =
+                new Calls(limited, RateLimit.following(agent::current, RateLimit::ofRpcs), agent.metrics, agent.clock);
         RuntimeConfig config = agent.config;
         String datacenter = config.node().datacenter();
         Predicate<ServiceSpecificRequest> isRemote =
                 read -> !read.datacenter().isEmpty() && !read.datacenter().equals(datacenter);
         Router shared = new SharedQueries(
-                throttled,
+                calls,
                 isRemote.or(read -> !read.options().allowStale()
                         && !node.consensus().leadership().leading()),
                 config.queryTimes(),

@@ -7,8 +7,11 @@ import dev.praetor.agent.config.ConfigException;
 import dev.praetor.agent.config.ConfigLoader;
 import dev.praetor.agent.config.ConfigSources;
 import dev.praetor.agent.config.HostAddresses;
+import dev.praetor.agent.limit.Calls;
+import dev.praetor.agent.limit.RateLimit;
 import dev.praetor.agent.start.StartException;
 import dev.praetor.base.log.LogSystem;
+import dev.praetor.base.metrics.ManualMetrics;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.ManualClock;
@@ -19,7 +22,6 @@ import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.Encodings;
 import dev.praetor.protocol.HealthMethods;
 import dev.praetor.protocol.Method;
-import dev.praetor.protocol.ObservedRouter;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.StatusMethods;
 import dev.praetor.protocol.auth.Permissions;
@@ -129,9 +131,10 @@ class AgentReadinessTest {
     }
 
     private <Q> void respondTo(Method<Q, ?> method) {
-        new ObservedRouter(AgentReadinessTest::respond, List.of(gate))
-                .call(method, method.requestCodec().zero(), Caller.SELF)
-                .whenDone(_ -> {});
+        Calls calls = new Calls(
+                AgentReadinessTest::respond, () -> RateLimit.UNLIMITED, ManualMetrics.create(), new ManualClock());
+        calls.observe(gate);
+        calls.call(method, method.requestCodec().zero(), Caller.SELF).whenDone(_ -> {});
     }
 
     private static <Q, R> Reply<RpcResponse<R>> respond(Method<Q, R> method, Q request, Caller caller) {

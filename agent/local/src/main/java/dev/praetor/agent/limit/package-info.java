@@ -1,4 +1,4 @@
-/** Server rate limits ({@code limits.request_limits}). */
+/** Counts and limits RPCs: an agent's own, and all that a server receives ({@code limits.request_limits}). */
 @NullMarked
 package dev.praetor.agent.limit;
 

@@ -4,6 +4,7 @@ import dev.praetor.agent.acl.LocalPermissions;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.key.AclKeys;
 import dev.praetor.agent.config.key.RpcKeys;
+import dev.praetor.agent.limit.Calls;
 import dev.praetor.base.memory.HeapPool;
 import dev.praetor.base.memory.HeapShare;
 import dev.praetor.base.metrics.Metrics;
@@ -11,13 +12,10 @@ import dev.praetor.base.task.SerialExecutor;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.grpc.http2.GrpcObserver;
-import dev.praetor.protocol.ObservedRouter;
 import dev.praetor.protocol.Router;
 import dev.praetor.rpc.client.Dialer;
 import dev.praetor.rpc.delivery.ServerProbe;
 import dev.praetor.rpc.select.ServerHealth;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The first steps of a client agent's request chain, which serve reads without a server where they can. An RPC passes
  * {@link DnsFallback} if DNS sent it, and then {@link LocalReads} and {@link StreamedHealth}, unless a setting has
- * disabled them. {@link SharedQueries} and {@link ObservedRouter} follow. Thread-safe.
+ * disabled them. {@link SharedQueries} follows. Thread-safe.
  */
 public final class ClientReads implements AutoCloseable {
 
@@ -46,10 +44,10 @@ public final class ClientReads implements AutoCloseable {
     /**
      * The ways to reach the servers.
      *
-     * @param router the rest of the request chain
+     * @param calls the rest of the request chain
      * @param health selects the server, and moves the streams when it goes bad
      */
-    public record Servers(Router router, Dialer dialer, ServerHealth health, ServerProbe probe) {}
+    public record Servers(Calls calls, Dialer dialer, ServerHealth health, ServerProbe probe) {}
 
     private final Router router;
     private final Router dnsRouter;
@@ -57,20 +55,21 @@ public final class ClientReads implements AutoCloseable {
     private final @Nullable StreamedHealth streamed;
     private final @Nullable OutageCopies outageCopies;
 
-    /** Creates the steps. The gate sees each response from a server first. */
-    public ClientReads(
-            RuntimeConfig config, Context agent, Servers servers, ObservedRouter.Observer gate, GrpcObserver observer) {
+    public ClientReads(RuntimeConfig config, Context agent, Servers servers, GrpcObserver observer) {
         outage = new ServerOutage(servers.health()::anyResponds, agent.clock(), agent.timers(), agent.random());
+        Calls calls = servers.calls();
         boolean enabled = config.get(RpcKeys.USE_LOCAL_READS);
         boolean deniesInOutage =
                 config.get(AclKeys.ENABLED) && config.remoteAcls().downPolicy().equals("deny");
         SeenIndexes seen = new SeenIndexes(agent.datacenter(), agent.clock());
-        List<ObservedRouter.Observer> observers =
-                new ArrayList<>(enabled ? List.of(gate, seen, outage) : List.of(gate, outage));
+        if (enabled) {
+            calls.observe(seen);
+        }
+        calls.observe(outage);
         OutageCopies copies = enabled && !deniesInOutage
                 ? new OutageCopies(
                         agent,
-                        new ObservedRouter(servers.router(), List.copyOf(observers)),
+                        calls,
                         seen,
                         config.remoteAcls().ttls().token(),
                         HeapShare.LAST_DNS_RESULTS.bytes(),
@@ -78,10 +77,9 @@ public final class ClientReads implements AutoCloseable {
                 : null;
         outageCopies = copies;
         if (copies != null) {
-            observers.add(copies);
+            calls.observe(copies);
         }
-        Router remote = new SharedQueries(
-                new ObservedRouter(servers.router(), observers), _ -> true, config.queryTimes(), agent.clock());
+        Router remote = new SharedQueries(calls, _ -> true, config.queryTimes(), agent.clock());
         streamed = config.get(RpcKeys.USE_STREAMING_BACKEND)
                 ? new StreamedHealth(
                         remote,
@@ -110,6 +108,7 @@ public final class ClientReads implements AutoCloseable {
                     agent,
                     seen,
                     copies == null ? _ -> {} : copies::forget);
+            calls.observe(local);
             router = local;
             forDns = local::callForDns;
         } else {

@@ -1,5 +1,6 @@
 package dev.praetor.agent.stream;
 
+import dev.praetor.agent.limit.Calls;
 import dev.praetor.base.Lists;
 import dev.praetor.base.memory.BoundedCache;
 import dev.praetor.base.memory.HeapPool;
@@ -35,7 +36,7 @@ import java.util.function.Supplier;
  * The router that serves frequent DNS lookups from views, and makes all stale health queries show this agent's own
  * writes. Every other call passes through. Thread-safe.
  */
-final class LocalReads implements Router {
+final class LocalReads implements Router, Calls.Observer {
 
     /** The maximum number of views for local reads. */
     private static final int MAX_VIEWS = 1024;
@@ -112,16 +113,18 @@ final class LocalReads implements Router {
                 && isPlainStale(query.options())) {
             return (Reply<RpcResponse<R>>) (Reply<?>) read(query, caller, forDns);
         }
+        return streams.call(method, request, caller);
+    }
+
+    /** Notes a write, so that the next reads show it. */
+    @Override
+    public <Q> void responded(Method<Q, ?> method, Q request, RpcResponse<?> response) {
         List<WriteTarget> targets = WriteTarget.of(method, request);
-        Reply<RpcResponse<R>> reply = streams.call(method, request, caller);
-        return targets.isEmpty()
-                ? reply
-                : reply.map(response -> {
-                    // The index of a write that the primary datacenter may have made says nothing about this one.
-                    long index = targets.contains(WriteTarget.EVERYTHING) ? 0 : response.writeIndex();
-                    writes.add(targets, index, clock.nanoTime());
-                    return response;
-                });
+        if (!targets.isEmpty() && method.routing().targets(datacenter, request)) {
+            // The index of a write that the primary datacenter may have made says nothing about this one.
+            long index = targets.contains(WriteTarget.EVERYTHING) ? 0 : response.writeIndex();
+            writes.add(targets, index, clock.nanoTime());
+        }
     }
 
     private static boolean isPlainStale(QueryOptions options) {

@@ -1,5 +1,6 @@
 package dev.praetor.agent.stream;
 
+import dev.praetor.agent.limit.Calls;
 import dev.praetor.agent.stream.IndexedCopy.Result;
 import dev.praetor.agent.stream.IndexedCopy.Sent;
 import dev.praetor.agent.stream.IndexedCopy.Subject;
@@ -13,7 +14,6 @@ import dev.praetor.model.request.ServiceSpecificRequest;
 import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.HealthMethods;
 import dev.praetor.protocol.Method;
-import dev.praetor.protocol.ObservedRouter;
 import dev.praetor.protocol.Router;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.rpc.delivery.ServerProbe;
@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * returned, and is read again in the background so that it is ready for an outage. Thread-safe. This object's lock
  * guards the copies, and is not held during calls.
  */
-final class OutageCopies implements ObservedRouter.Observer, AutoCloseable {
+final class OutageCopies implements Calls.Observer, AutoCloseable {
 
     private static final int MAX_ENTRIES = 16_384;
 
@@ -225,7 +225,7 @@ final class OutageCopies implements ObservedRouter.Observer, AutoCloseable {
 
     /** Outdates the copies that a catalog write affects. */
     @Override
-    public <Q> void responded(Method<Q, ?> method, Q request, Object response) {
+    public <Q> void responded(Method<Q, ?> method, Q request, RpcResponse<?> response) {
         List<WriteTarget> targets = WriteTarget.of(method, request);
         if (!targets.isEmpty() && seen.isLocal(method, request)) {
             // Otherwise, creating a token just before an outage would disable all of DNS.

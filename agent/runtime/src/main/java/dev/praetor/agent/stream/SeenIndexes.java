@@ -1,5 +1,6 @@
 package dev.praetor.agent.stream;
 
+import dev.praetor.agent.limit.Calls;
 import dev.praetor.base.Lists;
 import dev.praetor.base.memory.BoundedCache;
 import dev.praetor.base.time.Clock;
@@ -29,7 +30,7 @@ import dev.praetor.model.txn.TxnResponse;
 import dev.praetor.model.txn.TxnResult;
 import dev.praetor.protocol.HealthMethods;
 import dev.praetor.protocol.Method;
-import dev.praetor.protocol.ObservedRouter;
+import dev.praetor.protocol.RpcResponse;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -44,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  * The newest state of the local datacenter that this agent has seen in a response or an event: overall, which views
  * must reach, and per service and node, which the copies for an outage must reach. Thread-safe.
  */
-final class SeenIndexes implements ObservedRouter.Observer {
+final class SeenIndexes implements Calls.Observer {
 
     private static final int MAX_NEEDED = 16_384;
     private static final int MAX_NEEDED_BYTES = 3 << 20;
@@ -158,19 +159,19 @@ final class SeenIndexes implements ObservedRouter.Observer {
 
     /** Notes the response to a read or transaction. */
     @Override
-    public <Q> void responded(Method<Q, ?> method, Q request, Object response) {
+    public <Q> void responded(Method<Q, ?> method, Q request, RpcResponse<?> response) {
         boolean returnsState = method.routing().optionsOf(request) != null || request instanceof TxnRequest;
         if (!returnsState || !isLocal(method, request)) {
             return;
         }
-        if (response instanceof IndexedCheckServiceNodes found
+        if (response.value() instanceof IndexedCheckServiceNodes found
                 && request instanceof ServiceSpecificRequest read
                 && method.name().equals(HealthMethods.SERVICE_NODES.name())
                 && !read.ingress()
                 && read.options().at() == null) {
             note(ViewKey.of(read), found.meta().index(), Lists.orEmpty(found.nodes()));
         } else {
-            noteResponse(request, response);
+            noteResponse(request, response.value());
         }
     }
 

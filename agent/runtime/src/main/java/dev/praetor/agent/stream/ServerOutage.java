@@ -1,14 +1,15 @@
 package dev.praetor.agent.stream;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.praetor.agent.limit.Calls;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.protocol.Method;
-import dev.praetor.protocol.ObservedRouter;
 import dev.praetor.protocol.Routing;
+import dev.praetor.protocol.RpcResponse;
 import java.time.Duration;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -23,7 +24,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Thread-safe. The lock is not held during callbacks.
  */
-final class ServerOutage implements ObservedRouter.Observer, AutoCloseable {
+final class ServerOutage implements Calls.Observer, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.client");
 
@@ -61,7 +62,7 @@ final class ServerOutage implements ObservedRouter.Observer, AutoCloseable {
 
     /** Ends an outage. A server that cannot serve reads yet still responds to the other kinds of RPC. */
     @Override
-    public <Q> void responded(Method<Q, ?> method, Q request, Object response) {
+    public <Q> void responded(Method<Q, ?> method, Q request, RpcResponse<?> response) {
         if (ongoing && method.routing().kind() == Routing.Kind.LEADER) {
             end();
         }

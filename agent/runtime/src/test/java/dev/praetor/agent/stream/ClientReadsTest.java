@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.praetor.agent.acl.LocalPermissions;
 import dev.praetor.agent.config.ConfigException;
 import dev.praetor.agent.config.ConfigFixture;
+import dev.praetor.agent.limit.Calls;
+import dev.praetor.agent.limit.RateLimit;
 import dev.praetor.base.metrics.ManualMetrics;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.reply.Outcome;
@@ -67,7 +69,6 @@ final class ClientReadsTest {
                             ConfigFixture.dev(setting),
                             new ClientReads.Context("dc1", LocalPermissions.OFF, metrics, clock, timers, new Random(1)),
                             servers(dialer, pool, clock, timers),
-                            new SeenIndexes("dc1", clock),
                             GrpcObserver.NONE)) {
                 for (int read = 0; read < 5; read++) {
                     assertThat(resolves(reads)).isTrue();
@@ -87,7 +88,8 @@ final class ClientReadsTest {
                 none,
                 probe,
                 new ServerHealth.Context(Network.LAN, clock, timers, Runnable::run, new Random(1), () -> {}));
-        return new ClientReads.Servers(this::callServer, dialer, health, probe);
+        Calls calls = new Calls(this::callServer, () -> RateLimit.UNLIMITED, ManualMetrics.create(), clock);
+        return new ClientReads.Servers(calls, dialer, health, probe);
     }
 
     private static boolean resolves(ClientReads reads) {

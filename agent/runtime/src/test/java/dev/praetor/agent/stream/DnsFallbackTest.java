@@ -2,6 +2,8 @@ package dev.praetor.agent.stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.agent.limit.Calls;
+import dev.praetor.agent.limit.RateLimit;
 import dev.praetor.base.Bytes;
 import dev.praetor.base.memory.HeapPool;
 import dev.praetor.base.memory.HeapShare;
@@ -52,7 +54,6 @@ import dev.praetor.protocol.Encodings;
 import dev.praetor.protocol.HealthMethods;
 import dev.praetor.protocol.HistoryMethods;
 import dev.praetor.protocol.Method;
-import dev.praetor.protocol.ObservedRouter;
 import dev.praetor.protocol.QueryMethods;
 import dev.praetor.protocol.Router;
 import dev.praetor.protocol.RpcException;
@@ -124,9 +125,10 @@ final class DnsFallbackTest {
                 new Random(1));
         outage = new ServerOutage(this::anyResponds, clock, timers, agent.random());
         seen = new SeenIndexes("dc1", clock);
-        Router servers = new ObservedRouter(this::callServer, List.of(seen, outage));
-        copies = new OutageCopies(agent, servers, seen, Duration.ofSeconds(30), 50_000, outage::isOngoing);
-        http = new ObservedRouter(servers, List.of(copies));
+        Calls calls = new Calls(this::callServer, () -> RateLimit.UNLIMITED, agent.metrics(), clock);
+        copies = new OutageCopies(agent, calls, seen, Duration.ofSeconds(30), 50_000, outage::isOngoing);
+        List.of(seen, outage, copies).forEach(calls::observe);
+        http = calls;
         dns = new DnsFallback(http, copies, outage, agent);
     }
 

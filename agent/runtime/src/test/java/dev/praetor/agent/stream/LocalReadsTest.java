@@ -5,6 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.praetor.agent.acl.LocalPermissions;
 import dev.praetor.agent.http.JsonLists;
+import dev.praetor.agent.limit.Calls;
+import dev.praetor.agent.limit.RateLimit;
 import dev.praetor.base.Lists;
 import dev.praetor.base.memory.HeapPool;
 import dev.praetor.base.memory.HeapShare;
@@ -61,7 +63,6 @@ import dev.praetor.protocol.ConfigMethods;
 import dev.praetor.protocol.Encodings;
 import dev.praetor.protocol.HealthMethods;
 import dev.praetor.protocol.Method;
-import dev.praetor.protocol.ObservedRouter;
 import dev.praetor.protocol.Router;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
@@ -199,8 +200,9 @@ final class LocalReadsTest {
         };
         Random random = new Random(1);
         SeenIndexes seen = new SeenIndexes("dc1", clock);
+        Calls calls = new Calls(recording, () -> RateLimit.UNLIMITED, ManualMetrics.create(), clock);
         streams = new StreamedHealth(
-                new ObservedRouter(recording, List.of(seen)),
+                calls,
                 new ServerStreams(new Dialer(loops, TransportSecurity.PLAIN), () -> address),
                 _ -> true,
                 "dc1",
@@ -212,6 +214,7 @@ final class LocalReadsTest {
                 "dc1", LocalPermissions.OFF, ManualMetrics.create(clock, timers), clock, timers, random);
         streams.onState((key, state) -> seen.note(key, state.index(), state.instances()));
         local = new LocalReads(streams, _ -> Reply.of(Objects.requireNonNull(consulContact)), agent, seen, denied::add);
+        List.of(seen, local).forEach(calls::observe);
         until(() -> describe(server, query("web", ROOT).build(), true).startsWith("["));
         register(server, "a", "web", "passing");
     }
