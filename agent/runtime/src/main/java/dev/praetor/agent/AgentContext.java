@@ -9,7 +9,7 @@ import dev.praetor.agent.http.Routes;
 import dev.praetor.agent.http.handler.agent.LocalApi;
 import dev.praetor.agent.local.LocalState;
 import dev.praetor.agent.local.NodeIdentity;
-import dev.praetor.agent.telemetry.MeteredRouter;
+import dev.praetor.agent.telemetry.ApiTelemetry;
 import dev.praetor.agent.tls.AgentTls;
 import dev.praetor.base.Version;
 import dev.praetor.base.metrics.Metrics;
@@ -17,7 +17,6 @@ import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.OwnedTimers;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.gossip.cluster.Pools;
-import dev.praetor.protocol.Router;
 import dev.praetor.rpc.Loops;
 import java.util.Map;
 import java.util.Objects;
@@ -50,8 +49,7 @@ final class AgentContext {
     final AgentTokens tokens;
     final LocalPermissions permissions;
 
-    /** Counts RPCs and holds them until the core has started. {@link ServerCore#routers} lists the whole chain. */
-    final Router router;
+    final AgentRouter router;
 
     /**
      * The only event loop for HTTP, gRPC and RPC on a client agent with few cores, so that the thread that receives a
@@ -91,12 +89,8 @@ final class AgentContext {
         access = AccessControl.install(config, metrics, lifecycle);
         tokens = access.tokens();
         permissions = access.permissions(core);
-        router = metered(new DeferredCore(core));
-    }
-
-    /** Adds the {@code client.api.*} metrics. */
-    Router metered(Router toCore) {
-        return new MeteredRouter(toCore, metrics, config.node().name());
+        router = new AgentRouter(
+                core, Core::router, new ApiTelemetry(metrics, config.node().name()));
     }
 
     RuntimeConfig current() {

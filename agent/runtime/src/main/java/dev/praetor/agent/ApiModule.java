@@ -49,7 +49,7 @@ record ApiModule(Api api, AclGuard guard, AgentCache cache, LiveSettings setting
                 new EventStreams(api, agent.timers, agent.blocking),
                 serviceId -> agent.localApi.created().nodeOf(serviceId));
         AclRoutes.register(routes, api, guard);
-        SnapshotEndpoint.register(routes, api, new DeferredCore(agent.core));
+        SnapshotEndpoint.register(routes, api, agent.router);
         EventEndpoints.register(routes, api, events, guard);
         ProfileRoutes.register(
                 routes,

@@ -101,7 +101,7 @@ final class EmittedMetrics {
                 Stream.of(MemberlistObserver.Counter.values()).map(MemberlistObserver.Counter::metric);
             case "MemberlistMetrics distribution.metric()" ->
                 Stream.of(MemberlistObserver.Distribution.values()).map(MemberlistObserver.Distribution::metric);
-            case "MeteredRouter name" -> ofMethods(MethodMetrics::clientCounter);
+            case "ApiTelemetry name" -> ofMethods(MethodMetrics::clientCounter);
             case "CallTelemetry timer" -> ofMethods(MethodMetrics::timer);
             case "SerfMetrics name" -> Stream.of("NAME");
             default -> throw new AssertionError("A metric name is computed; add a case for \"" + key + "\"");

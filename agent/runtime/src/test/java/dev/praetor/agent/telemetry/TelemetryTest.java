@@ -274,8 +274,10 @@ class TelemetryTest {
 
     private void call(Object response, ServiceSpecificRequest request) {
         List<Outcome<?>> outcomes = new ArrayList<>();
-        new MeteredRouter(server(response), metrics, "n")
-                .call(CatalogMethods.SERVICE_NODES, request, Caller.SELF)
+        new ApiTelemetry(metrics, "n")
+                .count(
+                        CatalogMethods.SERVICE_NODES,
+                        server(response).call(CatalogMethods.SERVICE_NODES, request, Caller.SELF))
                 .whenDone(outcomes::add);
         assertThat(outcomes).hasSize(1);
     }
