@@ -22,7 +22,7 @@ import dev.praetor.agent.http.handler.ui.UiEndpoints;
 import dev.praetor.agent.http.page.WebUi;
 import dev.praetor.agent.limit.RateLimit;
 import dev.praetor.agent.profile.ProfileRoutes;
-import dev.praetor.agent.stream.MarkedReads;
+import dev.praetor.agent.stream.ServiceReads;
 import dev.praetor.agent.telemetry.CacheTelemetry;
 import dev.praetor.protocol.Router;
 import java.security.SecureRandom;
@@ -68,7 +68,8 @@ record ApiModule(Api api, AclGuard guard, AgentCache cache, LiveSettings setting
 
     private static AgentCache installCache(AgentContext agent) {
         boolean streaming = agent.config.settings().get(RpcKeys.USE_STREAMING_BACKEND);
-        Router router = agent.config.node().server() && streaming ? new MarkedReads(agent.router) : agent.router;
+        Router router =
+                agent.config.node().server() && streaming ? ServiceReads.markingStreamed(agent.router) : agent.router;
         AgentCache.Limits limits =
                 AgentCache.Limits.DEFAULT.withFetches(RateLimit.following(agent::current, RateLimit::ofCacheFetches));
         CacheTelemetry telemetry = new CacheTelemetry(agent.metrics);

@@ -12,6 +12,7 @@ import dev.praetor.agent.http.BindErrors;
 import dev.praetor.agent.start.StartException;
 import dev.praetor.base.go.GoAddress;
 import dev.praetor.base.go.GoHostPort;
+import dev.praetor.protocol.Router;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -34,15 +35,9 @@ final class DnsPort {
 
     static DnsServer install(AgentContext agent, DnsSettings initial, AgentCache cache) {
         String node = agent.config.node().name();
+        Router router = agent.router.forDns();
         DnsServer server = new DnsServer(
-                initial,
-                agent.router.forDns(),
-                agent.tokens::ofDns,
-                cache,
-                agent.metrics,
-                node,
-                agent.clock,
-                agent.timers);
+                initial, router, agent.tokens::ofDns, cache, agent.metrics, node, agent.clock, agent.timers);
         DnsPort port = new DnsPort(server);
         agent.lifecycle.onStart(Start.LISTEN, () -> port.open(agent.config.network()));
         agent.lifecycle.onValidatedReload(changed -> {

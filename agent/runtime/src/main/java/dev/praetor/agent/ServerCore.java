@@ -18,8 +18,7 @@ import dev.praetor.agent.limit.LimitedRouter;
 import dev.praetor.agent.limit.RateLimit;
 import dev.praetor.agent.limit.RpcRateLimiter;
 import dev.praetor.agent.stream.RelayedStreams;
-import dev.praetor.agent.stream.SharedQueries;
-import dev.praetor.agent.stream.StreamedHealth;
+import dev.praetor.agent.stream.ServiceReads;
 import dev.praetor.agent.telemetry.CallTelemetry;
 import dev.praetor.agent.telemetry.GrpcTelemetry;
 import dev.praetor.agent.telemetry.LeaderTelemetry;
@@ -29,8 +28,6 @@ import dev.praetor.agent.telemetry.RpcTelemetry;
 import dev.praetor.agent.telemetry.ServerTelemetry;
 import dev.praetor.agent.telemetry.ServiceTelemetry;
 import dev.praetor.agent.xds.AgentMesh;
-import dev.praetor.base.memory.HeapPool;
-import dev.praetor.base.memory.HeapShare;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.gossip.cluster.StoredAgentsTag;
@@ -73,15 +70,13 @@ import org.slf4j.LoggerFactory;
  * An in-process server and its RPC port.
  *
  * @param network closed after the server; {@code null} if the server has no port
- * @param views streams the services of other datacenters; {@code null} if this server cannot
  * @param limiter rate limits all RPCs to this server
  * @param migration null unless the server migrates from Consul
  */
 record ServerCore(
         ServerNode node,
         @Nullable ServerNetwork network,
-        Router router,
-        @Nullable StreamedHealth views,
+        ServiceReads reads,
         RpcRateLimiter limiter,
         PeerPort peerPort,
         @Nullable MigrationModule migration)
@@ -225,7 +220,7 @@ record ServerCore(
      *       translated here and the cache must hold the originals.
      *   <li>{@link AgentContext#router} counts the RPC, including one that a limit rejects, and holds it until this
      *       method has run. DNS, anti-entropy and the cache enter here.
-     *   <li>{@link StreamedHealth} serves watches of other datacenters' services from views, and {@link SharedQueries}
+     *   <li>{@code StreamedHealth} serves watches of other datacenters' services from views, and {@code SharedQueries}
      *       merges the identical watches that remain. They precede the limits, which count only the RPCs that are sent.
      *   <li>{@link Calls} applies {@code limits.rpc_rate} to this agent's own RPCs. It precedes the server's
      *       limit, as on a client agent, so an RPC that it rejects uses none of the server's allowance.
@@ -249,33 +244,19 @@ record ServerCore(
         Router limited = new LimitedRouter(server, limiter);
         Calls calls =
                 new Calls(limited, RateLimit.following(agent::current, RateLimit::ofRpcs), agent.metrics, agent.clock);
-        RuntimeConfig config = agent.config;
-        String datacenter = config.node().datacenter();
+        String datacenter = agent.config.node().datacenter();
         Predicate<ServiceSpecificRequest> isRemote =
                 read -> !read.datacenter().isEmpty() && !read.datacenter().equals(datacenter);
-        Router shared = new SharedQueries(
-                calls,
-                isRemote.or(read -> !read.options().allowStale()
-                        && !node.consensus().leadership().leading()),
-                config.queryTimes(),
-                agent.clock);
+        Predicate<ServiceSpecificRequest> isForwarded = isRemote.or(read ->
+                !read.options().allowStale() && !node.consensus().leadership().leading());
         // A standby has no state, so it cannot tell which tokens must stay in this datacenter.
-        StreamedHealth views = relay != null && config.get(RpcKeys.USE_STREAMING_BACKEND)
-                ? new StreamedHealth(
-                        shared,
-                        relay,
-                        isRemote.and(_ -> migration == null || !migration.relays()),
-                        datacenter,
-                        config.queryTimes(),
-                        agent.timers,
-                        new Random(),
-                        HeapPool.of(HeapShare.FOLLOWED_SERVICES))
-                : null;
+        Predicate<ServiceSpecificRequest> isStreamed = isRemote.and(_ -> migration == null || !migration.relays());
+        ServiceReads.Streams streams =
+                relay == null ? null : new ServiceReads.Streams(relay, isStreamed, agent.timers, new Random());
         return new ServerCore(
                 node,
                 network,
-                views == null ? shared : views,
-                views,
+                new ServiceReads(agent.config, calls, isForwarded, agent.clock, streams),
                 limiter,
                 new PeerPort(node, limited, agent.clock, agent.timers),
                 migration);
@@ -319,8 +300,13 @@ record ServerCore(
     }
 
     @Override
+    public Router router() {
+        return reads.router();
+    }
+
+    @Override
     public Methods publicMethods(Method dns, AgentMesh mesh) {
-        return PublicMethods.ofServer(node, router, dns, this::limited, mesh.methods(node));
+        return PublicMethods.ofServer(node, router(), dns, this::limited, mesh.methods(node));
     }
 
     @Override
@@ -340,9 +326,7 @@ record ServerCore(
 
     @Override
     public void close() {
-        if (views != null) {
-            views.close();
-        }
+        reads.close();
         // A server without a port runs in a test, where stopping it simulates a crash.
         if (network != null) {
             FinalHandover.run(node.consensus());

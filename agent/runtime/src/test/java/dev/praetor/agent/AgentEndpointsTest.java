@@ -25,7 +25,7 @@ import dev.praetor.agent.local.FileStore;
 import dev.praetor.agent.local.LocalState;
 import dev.praetor.agent.local.NodeIdentity;
 import dev.praetor.agent.local.SidecarSettings;
-import dev.praetor.agent.stream.MarkedReads;
+import dev.praetor.agent.stream.ServiceReads;
 import dev.praetor.agent.sync.SyncSettings;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.SleepingTimers;
@@ -110,7 +110,7 @@ class AgentEndpointsTest {
                         HistorySettings.IN_MEMORY),
                 timers,
                 (message, cause) -> {});
-        cache = new AgentCache(new MarkedReads(server.router()), Clock.SYSTEM, timers, random, 100);
+        cache = new AgentCache(ServiceReads.markingStreamed(server.router()), Clock.SYSTEM, timers, random, 100);
         local = newComponents(DefinitionStore.NONE);
         local.start(local.load(List.of(), List.of()), List.of());
         Api api = new Api(server.router(), cache, settings, "dc1", "n", () -> "");

@@ -93,6 +93,13 @@ final class Bytecode {
         return false;
     }
 
+    /** Returns whether the class casts to a matching type or tests for it. Its name has slashes. */
+    static boolean checksType(JavaClass type, Predicate<String> name) {
+        return instructions(type)
+                .anyMatch(each -> each instanceof TypeCheckInstruction check
+                        && name.test(check.type().asInternalName()));
+    }
+
     static Predicate<Instruction> calls(String... methods) {
         Set<String> names = Set.of(methods);
         return each -> each instanceof InvokeInstruction call

@@ -5,13 +5,13 @@ import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.key.AclKeys;
 import dev.praetor.agent.config.key.RpcKeys;
 import dev.praetor.agent.limit.Calls;
-import dev.praetor.base.memory.HeapPool;
 import dev.praetor.base.memory.HeapShare;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.task.SerialExecutor;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.grpc.http2.GrpcObserver;
+import dev.praetor.protocol.HealthMethods;
 import dev.praetor.protocol.Router;
 import dev.praetor.rpc.client.Dialer;
 import dev.praetor.rpc.delivery.ServerProbe;
@@ -21,9 +21,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The first steps of a client agent's request chain, which serve reads without a server where they can. An RPC passes
- * {@link DnsFallback} if DNS sent it, and then {@link LocalReads} and {@link StreamedHealth}, unless a setting has
- * disabled them. {@link SharedQueries} follows. Thread-safe.
+ * A client agent's {@link ServiceReads}, with the two steps that precede them unless a setting has disabled those:
+ * {@link DnsFallback} for the reads of DNS, and then {@link LocalReads} for health queries. Thread-safe.
  */
 public final class ClientReads implements AutoCloseable {
 
@@ -52,7 +51,7 @@ public final class ClientReads implements AutoCloseable {
     private final Router router;
     private final Router dnsRouter;
     private final ServerOutage outage;
-    private final @Nullable StreamedHealth streamed;
+    private final ServiceReads services;
     private final @Nullable OutageCopies outageCopies;
 
     public ClientReads(RuntimeConfig config, Context agent, Servers servers, GrpcObserver observer) {
@@ -79,18 +78,13 @@ public final class ClientReads implements AutoCloseable {
         if (copies != null) {
             calls.observe(copies);
         }
-        Router remote = new SharedQueries(calls, _ -> true, config.queryTimes(), agent.clock());
-        streamed = config.get(RpcKeys.USE_STREAMING_BACKEND)
-                ? new StreamedHealth(
-                        remote,
-                        new ServerStreams(servers.dialer(), servers.health(), observer),
-                        _ -> true,
-                        agent.datacenter(),
-                        config.queryTimes(),
-                        onEventLoops(agent.timers(), servers.dialer()),
-                        agent.random(),
-                        HeapPool.of(HeapShare.FOLLOWED_SERVICES))
-                : null;
+        ServiceReads.Streams streams = new ServiceReads.Streams(
+                new ServerStreams(servers.dialer(), servers.health(), observer),
+                _ -> true,
+                onEventLoops(agent.timers(), servers.dialer()),
+                agent.random());
+        services = new ServiceReads(config, calls, _ -> true, agent.clock(), streams);
+        StreamedHealth streamed = services.views();
         Router forDns;
         if (enabled && streamed != null) {
             streamed.onState((key, state) -> {
@@ -109,10 +103,10 @@ public final class ClientReads implements AutoCloseable {
                     seen,
                     copies == null ? _ -> {} : copies::forget);
             calls.observe(local);
-            router = local;
-            forDns = local::callForDns;
+            router = services.router().with(HealthMethods.SERVICE_NODES, _ -> local::call);
+            forDns = services.router().with(HealthMethods.SERVICE_NODES, _ -> local::callForDns);
         } else {
-            router = streamed == null ? remote : streamed;
+            router = services.router();
             forDns = router;
         }
         dnsRouter = copies == null ? forDns : new DnsFallback(forDns, copies, outage, agent);
@@ -141,9 +135,7 @@ public final class ClientReads implements AutoCloseable {
     @Override
     public void close() {
         outage.close();
-        if (streamed != null) {
-            streamed.close();
-        }
+        services.close();
         if (outageCopies != null) {
             outageCopies.close();
         }

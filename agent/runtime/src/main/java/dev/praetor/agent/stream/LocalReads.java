@@ -18,7 +18,6 @@ import dev.praetor.model.request.ServiceSpecificRequestBuilder;
 import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.HealthMethods;
 import dev.praetor.protocol.Method;
-import dev.praetor.protocol.Router;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.rpc.ServerAddress;
 import java.time.Duration;
@@ -33,10 +32,10 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * The router that serves frequent DNS lookups from views, and makes all stale health queries show this agent's own
- * writes. Every other call passes through. Thread-safe.
+ * Serves frequent DNS lookups from views, and makes all stale health queries for this datacenter show the agent's own
+ * writes, which it observes. Other health queries pass through. Thread-safe.
  */
-final class LocalReads implements Router, Calls.Observer {
+final class LocalReads implements Calls.Observer {
 
     /** The maximum number of views for local reads. */
     private static final int MAX_VIEWS = 1024;
@@ -66,7 +65,7 @@ final class LocalReads implements Router, Calls.Observer {
             new BoundedCache<>(MAX_CANDIDATES, MAX_CANDIDATE_BYTES);
 
     /**
-     * @param streams owns the views, and handles all other calls. Closing it stops this router too
+     * @param streams owns the views, and handles all other queries. Closing it stops this object too
      * @param seen must observe the responses and events of {@code streams}
      * @param onDenied gets the token of a stream that a server has rejected
      */
@@ -92,28 +91,13 @@ final class LocalReads implements Router, Calls.Observer {
         timers.schedule(REVIEW_INTERVAL, this::review);
     }
 
-    @Override
-    public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
-        return route(method, request, caller, false);
+    Reply<RpcResponse<IndexedCheckServiceNodes>> call(ServiceSpecificRequest request, Caller caller) {
+        return isPlainStale(request) ? read(request, caller, false) : streams.call(request, caller);
     }
 
     /** Like {@link #call}, but may serve the read from a view, whose results are exact enough only for DNS. */
-    <Q, R> Reply<RpcResponse<R>> callForDns(Method<Q, R> method, Q request, Caller caller) {
-        return route(method, request, caller, true);
-    }
-
-    @SuppressWarnings("unchecked") // the method determines the response type
-    private <Q, R> Reply<RpcResponse<R>> route(Method<Q, R> method, Q request, Caller caller, boolean forDns) {
-        String target = method.routing().datacenter().apply(request);
-        if (!target.isEmpty() && !target.equals(datacenter)) {
-            return streams.call(method, request, caller);
-        }
-        if (request instanceof ServiceSpecificRequest query
-                && method.name().equals(HealthMethods.SERVICE_NODES.name())
-                && isPlainStale(query.options())) {
-            return (Reply<RpcResponse<R>>) (Reply<?>) read(query, caller, forDns);
-        }
-        return streams.call(method, request, caller);
+    Reply<RpcResponse<IndexedCheckServiceNodes>> callForDns(ServiceSpecificRequest request, Caller caller) {
+        return isPlainStale(request) ? read(request, caller, true) : streams.call(request, caller);
     }
 
     /** Notes a write, so that the next reads show it. */
@@ -127,8 +111,10 @@ final class LocalReads implements Router, Calls.Observer {
         }
     }
 
-    private static boolean isPlainStale(QueryOptions options) {
-        return options.allowStale()
+    private boolean isPlainStale(ServiceSpecificRequest request) {
+        QueryOptions options = request.options();
+        return HealthMethods.SERVICE_NODES.routing().targets(datacenter, request)
+                && options.allowStale()
                 && options.minQueryIndex() == 0
                 && !options.requireConsistent()
                 && !options.useCache()
@@ -171,15 +157,12 @@ final class LocalReads implements Router, Calls.Observer {
     private Reply<RpcResponse<IndexedCheckServiceNodes>> send(
             ServiceSpecificRequest request, QueryOptions options, Caller caller) {
         return streams.call(
-                HealthMethods.SERVICE_NODES,
-                ServiceSpecificRequestBuilder.from(request).options(options).build(),
-                caller);
+                ServiceSpecificRequestBuilder.from(request).options(options).build(), caller);
     }
 
     private Reply<RpcResponse<IndexedCheckServiceNodes>> fromServer(
             ServiceSpecificRequest request, Caller caller, long now) {
-        Supplier<Reply<RpcResponse<IndexedCheckServiceNodes>>> plain =
-                () -> streams.call(HealthMethods.SERVICE_NODES, request, caller);
+        Supplier<Reply<RpcResponse<IndexedCheckServiceNodes>>> plain = () -> streams.call(request, caller);
         Predicate<WriteTarget> named = target -> target.mayChange(request);
         return including(named, request, caller, now, plain).then(read -> {
             Predicate<WriteTarget> moved =

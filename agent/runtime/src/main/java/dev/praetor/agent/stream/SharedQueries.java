@@ -14,8 +14,7 @@ import dev.praetor.model.request.ServiceSpecificRequestBuilder;
 import dev.praetor.protocol.CachedEncodings;
 import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.Encodings;
-import dev.praetor.protocol.Method;
-import dev.praetor.protocol.Router;
+import dev.praetor.protocol.MethodRouter.Handler;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.settings.QueryTimes;
 import java.time.Duration;
@@ -30,31 +29,31 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets identical blocking queries for a service share one RPC, so that a change is downloaded and decoded once. Other
- * calls pass through. So do consistent queries, whose result must be read after they began.
+ * Lets identical blocking queries of one method share one RPC, so that a change is downloaded and decoded once. Other
+ * queries pass through. So do consistent ones, whose result must be read after they began.
  *
  * <p>A watcher joins an RPC that ends no later than its own wait time. If that RPC times out without a change, the
  * watchers that have time left share the next one. Thread-safe. The lock is not held during callbacks.
  */
-public final class SharedQueries implements Router {
+final class SharedQueries<R extends CatalogResponse> implements Handler<ServiceSpecificRequest, R> {
 
     /** How much later an RPC may end, so that watchers that arrive together share it in any order. */
     private static final Duration TOLERANCE = Duration.ofMillis(100);
 
-    /** @param request has no wait time */
-    private record Key(Method<ServiceSpecificRequest, CatalogResponse> method, ServiceSpecificRequest request) {}
-
-    private final Router next;
+    private final Handler<ServiceSpecificRequest, R> next;
     private final Predicate<ServiceSpecificRequest> isForwarded;
     private final QueryTimes times;
     private final Clock clock;
 
-    /** The running RPCs, by their deadline. */
+    /** The running RPCs, by their request without its wait time, and then by their deadline. */
     @GuardedBy("this")
-    private final Map<Key, TreeMap<Long, Rpc>> running = new HashMap<>();
+    private final Map<ServiceSpecificRequest, TreeMap<Long, Rpc>> running = new HashMap<>();
 
-    /** @param isForwarded whether a query leaves this process; a server's watch engine shares the others */
-    public SharedQueries(Router next, Predicate<ServiceSpecificRequest> isForwarded, QueryTimes times, Clock clock) {
+    SharedQueries(
+            Handler<ServiceSpecificRequest, R> next,
+            Predicate<ServiceSpecificRequest> isForwarded,
+            QueryTimes times,
+            Clock clock) {
         this.next = next;
         this.isForwarded = isForwarded;
         this.times = times;
@@ -62,7 +61,7 @@ public final class SharedQueries implements Router {
     }
 
     /** Guarded by the enclosing object's lock. */
-    private static final class Rpc {
+    private final class Rpc {
         final long deadline;
         final Set<Watcher> watchers = new LinkedHashSet<>();
         Runnable cancel = () -> {};
@@ -74,17 +73,17 @@ public final class SharedQueries implements Router {
 
     /** Guarded by the enclosing object's lock. */
     private final class Watcher {
-        final Key key;
+        final ServiceSpecificRequest key;
         final Caller caller;
         final long deadline;
-        final PendingReply<RpcResponse<CatalogResponse>> reply = new PendingReply<>(() -> leave(this));
+        final PendingReply<RpcResponse<R>> reply = new PendingReply<>(() -> leave(this));
 
         @Nullable
         Rpc joined;
 
         boolean cancelled;
 
-        Watcher(Key key, Caller caller, long deadline) {
+        Watcher(ServiceSpecificRequest key, Caller caller, long deadline) {
             this.key = key;
             this.caller = caller;
             this.deadline = deadline;
@@ -92,21 +91,17 @@ public final class SharedQueries implements Router {
     }
 
     @Override
-    @SuppressWarnings("unchecked") // both types have been checked
-    public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
-        if (!(request instanceof ServiceSpecificRequest read)
-                || read.options().minQueryIndex() == 0
-                || read.options().requireConsistent()
-                || !(method.replyCodec().zero() instanceof CatalogResponse)
-                || !isForwarded.test(read)) {
-            return next.call(method, request, caller);
+    public Reply<RpcResponse<R>> call(ServiceSpecificRequest read, Caller caller) {
+        if (read.options().minQueryIndex() == 0 || read.options().requireConsistent() || !isForwarded.test(read)) {
+            return next.call(read, caller);
         }
         Duration wait = read.options().maxQueryTime();
-        Key key = new Key((Method<ServiceSpecificRequest, CatalogResponse>) method, withWait(read, Duration.ZERO));
-        Watcher watcher =
-                new Watcher(key, caller, clock.nanoTime() + times.of(wait).toNanos());
+        Watcher watcher = new Watcher(
+                withWait(read, Duration.ZERO),
+                caller,
+                clock.nanoTime() + times.of(wait).toNanos());
         join(watcher, wait);
-        return (Reply<RpcResponse<R>>) (Reply<?>) watcher.reply;
+        return watcher.reply;
     }
 
     private static ServiceSpecificRequest withWait(ServiceSpecificRequest read, Duration wait) {
@@ -116,7 +111,7 @@ public final class SharedQueries implements Router {
     }
 
     private void join(Watcher watcher, Duration wait) {
-        Key key = watcher.key;
+        ServiceSpecificRequest key = watcher.key;
         Rpc rpc;
         synchronized (this) {
             if (watcher.cancelled) {
@@ -131,8 +126,7 @@ public final class SharedQueries implements Router {
                 return;
             }
         }
-        Reply<RpcResponse<CatalogResponse>> reply =
-                Reply.defer(() -> next.call(key.method(), withWait(key.request(), wait), watcher.caller));
+        Reply<RpcResponse<R>> reply = Reply.defer(() -> next.call(withWait(key, wait), watcher.caller));
         reply.whenDone(outcome -> completed(key, rpc, outcome));
         synchronized (this) {
             rpc.cancel = reply::cancel;
@@ -158,17 +152,16 @@ public final class SharedQueries implements Router {
     }
 
     /** Returns the RPC's watchers, the most urgent first. */
-    private synchronized List<Watcher> remove(Key key, Rpc rpc) {
+    private synchronized List<Watcher> remove(ServiceSpecificRequest key, Rpc rpc) {
         running.computeIfPresent(key, (_, all) -> all.remove(rpc.deadline, rpc) && all.isEmpty() ? null : all);
         return rpc.watchers.stream()
                 .sorted(Comparator.comparingLong(watcher -> watcher.deadline))
                 .toList();
     }
 
-    private void completed(Key key, Rpc rpc, Outcome<RpcResponse<CatalogResponse>> outcome) {
+    private void completed(ServiceSpecificRequest key, Rpc rpc, Outcome<RpcResponse<R>> outcome) {
         List<Watcher> watchers = remove(key, rpc);
-        if (!(outcome
-                instanceof Outcome.Success<RpcResponse<CatalogResponse>>(RpcResponse<CatalogResponse> response))) {
+        if (!(outcome instanceof Outcome.Success<RpcResponse<R>>(RpcResponse<R> response))) {
             watchers.forEach(watcher -> Tasks.run("stream_reader", () -> watcher.reply.complete(outcome)));
             return;
         }
@@ -176,13 +169,11 @@ public final class SharedQueries implements Router {
         // A server that is behind times out with a lower index.
         boolean timedOut = now - rpc.deadline >= 0
                 && Long.compareUnsigned(
-                                response.value().meta().index(),
-                                key.request().options().minQueryIndex())
+                                response.value().meta().index(), key.options().minQueryIndex())
                         <= 0;
-        RpcResponse<CatalogResponse> shared =
-                watchers.size() > 1 && response.encodings().equals(Encodings.NONE)
-                        ? new RpcResponse<>(response.value(), new CachedEncodings())
-                        : response;
+        RpcResponse<R> shared = watchers.size() > 1 && response.encodings().equals(Encodings.NONE)
+                ? new RpcResponse<>(response.value(), new CachedEncodings())
+                : response;
         for (Watcher watcher : watchers) {
             if (timedOut && watcher.deadline - now > 0) {
                 join(watcher, Duration.ofNanos(watcher.deadline - now));

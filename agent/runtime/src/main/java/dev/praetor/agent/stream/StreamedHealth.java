@@ -13,9 +13,7 @@ import dev.praetor.model.request.ServiceSpecificRequest;
 import dev.praetor.model.request.ServiceSpecificRequestBuilder;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.protocol.Caller;
-import dev.praetor.protocol.HealthMethods;
-import dev.praetor.protocol.Method;
-import dev.praetor.protocol.Router;
+import dev.praetor.protocol.MethodRouter.Handler;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.settings.QueryTimes;
@@ -33,11 +31,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The router for {@code use_streaming_backend}. Serves blocking and cached service health queries from views, one per
- * service and token. Other calls pass through, as do these if no stream is possible. The first query of a service's
- * watcher takes its turn with the views that are loading. Thread-safe.
+ * Serves blocking and cached health queries from views, one per service and token ({@code use_streaming_backend}).
+ * Other queries pass through, as do these if no stream is possible. Thread-safe.
  */
-public final class StreamedHealth implements Router, AutoCloseable {
+final class StreamedHealth implements Handler<ServiceSpecificRequest, IndexedCheckServiceNodes>, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.client");
 
@@ -53,14 +50,9 @@ public final class StreamedHealth implements Router, AutoCloseable {
     private static final Duration MIN_WAIT = Duration.ofMillis(10);
     private static final int JITTER_FRACTION = 16;
 
-    private final Router delegate;
-    private final Subscriptions streams;
-    private final HeapPool memory;
+    private final Handler<ServiceSpecificRequest, IndexedCheckServiceNodes> delegate;
     private final HealthView.Context context;
-    private final String datacenter;
     private final QueryTimes times;
-    private final Timers timers;
-    private final RandomGenerator random;
     private final ConcurrentMap<ViewKey, HealthView> views = new ConcurrentHashMap<>();
     private final Predicate<ServiceSpecificRequest> inScope;
     private final Semaphore remoteSlots;
@@ -68,16 +60,15 @@ public final class StreamedHealth implements Router, AutoCloseable {
     private volatile BiConsumer<ViewKey, KnownInstances> listener = (_, _) -> {};
 
     /**
-     * Creates a router that opens streams on demand.
+     * Opens no stream until a query needs one.
      *
      * @param delegate handles the calls that no view serves
-     * @param inScope whether this agent should stream the service of a query
      * @param datacenter this agent's datacenter
      * @param random must be thread-safe
      * @param memory bounds all views together
      */
-    public StreamedHealth(
-            Router delegate,
+    StreamedHealth(
+            Handler<ServiceSpecificRequest, IndexedCheckServiceNodes> delegate,
             Subscriptions streams,
             Predicate<ServiceSpecificRequest> inScope,
             String datacenter,
@@ -86,33 +77,28 @@ public final class StreamedHealth implements Router, AutoCloseable {
             RandomGenerator random,
             HeapPool memory) {
         this.delegate = delegate;
-        this.streams = streams;
         this.inScope = inScope;
-        this.memory = memory;
         this.context = new HealthView.Context(
                 datacenter, streams, memory, timers, random, new InstancePool(memory), new LoadQueue(timers));
-        this.datacenter = datacenter;
         this.times = times;
-        this.timers = timers;
-        this.random = random;
         // Views of a silent datacenter never load, and must leave room for local ones.
         remoteSlots = new Semaphore((int) Math.min(MAX_VIEWS, memory.limit() / ViewKey.EMPTY_VIEW_BYTES) / 2);
         scheduleSweep();
     }
 
     @Override
-    @SuppressWarnings("unchecked") // the method determines the response type
-    public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
-        if (request instanceof ServiceSpecificRequest serviceRequest
-                && method.name().equals(HealthMethods.SERVICE_NODES.name())
-                && canStream(serviceRequest)) {
-            return (Reply<RpcResponse<R>>) (Reply<?>) read(serviceRequest, caller);
-        }
-        if (request instanceof ServiceSpecificRequest first && beginsWatch(first.options()) && inScope.test(first)) {
-            return context.loads()
-                    .submit(ViewKey.of(first, datacenter).datacenter(), () -> delegate.call(method, request, caller));
-        }
-        return delegate.call(method, request, caller);
+    public Reply<RpcResponse<IndexedCheckServiceNodes>> call(ServiceSpecificRequest request, Caller caller) {
+        return canStream(request) ? read(request, caller) : queueing(delegate).call(request, caller);
+    }
+
+    /** Returns a handler in which the first query of a watcher takes its turn with the views that are loading. */
+    <R> Handler<ServiceSpecificRequest, R> queueing(Handler<ServiceSpecificRequest, R> next) {
+        return (request, caller) -> beginsWatch(request.options()) && inScope.test(request)
+                ? context.loads()
+                        .submit(
+                                ViewKey.of(request, context.datacenter()).datacenter(),
+                                () -> next.call(request, caller))
+                : next.call(request, caller);
     }
 
     /** A wait time has no effect without an index, so such a query is the first in a loop of blocking queries. */
@@ -156,7 +142,7 @@ public final class StreamedHealth implements Router, AutoCloseable {
         }
         Duration wait = options.minQueryIndex() == 0 ? FIRST_SNAPSHOT_TIMEOUT : times.of(options.maxQueryTime());
         long deadline = System.nanoTime() + wait.toNanos();
-        ViewKey key = ViewKey.of(serviceRequest, datacenter);
+        ViewKey key = ViewKey.of(serviceRequest, context.datacenter());
         // Retry once if the view has just ended. If a new view ends too, no server is available.
         for (int attempt = 0; attempt < 2; attempt++) {
             HealthView view = view(key);
@@ -173,12 +159,12 @@ public final class StreamedHealth implements Router, AutoCloseable {
             }
             remove(key, view);
         }
-        return delegate.call(HealthMethods.SERVICE_NODES, serviceRequest, caller);
+        return delegate.call(serviceRequest, caller);
     }
 
     /** Adds up to a sixteenth of jitter, as servers do, so that readers do not return together. */
     private Duration jittered(Duration wait) {
-        return wait.plusNanos((long) (random.nextDouble() * wait.toNanos() / JITTER_FRACTION));
+        return wait.plusNanos((long) (context.random().nextDouble() * wait.toNanos() / JITTER_FRACTION));
     }
 
     /** Returns the view of a subject, or {@code null} if there is none and no room for it. */
@@ -214,18 +200,16 @@ public final class StreamedHealth implements Router, AutoCloseable {
 
     /** Reads all instances of a view from a server, with a stale read unless {@code consistency} changes that. */
     Reply<RpcResponse<IndexedCheckServiceNodes>> query(ViewKey key, UnaryOperator<QueryOptionsBuilder> consistency) {
-        ServiceSpecificRequest stale = key.query(datacenter);
+        ServiceSpecificRequest stale = key.query(context.datacenter());
         QueryOptions options =
                 consistency.apply(QueryOptionsBuilder.from(stale.options())).build();
         return delegate.call(
-                HealthMethods.SERVICE_NODES,
-                ServiceSpecificRequestBuilder.from(stale).options(options).build(),
-                Caller.SELF);
+                ServiceSpecificRequestBuilder.from(stale).options(options).build(), Caller.SELF);
     }
 
     /** Returns the memory that all views share. */
     HeapPool memory() {
-        return memory;
+        return context.memory();
     }
 
     /** Returns the index of a live view, or 0 if there is none. */
@@ -240,16 +224,16 @@ public final class StreamedHealth implements Router, AutoCloseable {
     }
 
     private boolean reserve(ViewKey key) {
-        boolean fits = memory.tryReserve(key.bytes());
+        boolean fits = context.memory().tryReserve(key.bytes());
         if (fits && key.isRemote() && !remoteSlots.tryAcquire()) {
-            memory.release(key.bytes());
+            context.memory().release(key.bytes());
             return false;
         }
         return fits;
     }
 
     private void release(ViewKey key) {
-        memory.release(key.bytes());
+        context.memory().release(key.bytes());
         remoteSlots.release(key.isRemote() ? 1 : 0);
     }
 
@@ -279,7 +263,6 @@ public final class StreamedHealth implements Router, AutoCloseable {
                 .maxQueryTime(remaining.compareTo(MIN_WAIT) < 0 ? MIN_WAIT : remaining)
                 .build();
         return delegate.call(
-                HealthMethods.SERVICE_NODES,
                 ServiceSpecificRequestBuilder.from(serviceRequest)
                         .options(options)
                         .build(),
@@ -287,7 +270,7 @@ public final class StreamedHealth implements Router, AutoCloseable {
     }
 
     private void scheduleSweep() {
-        timers.schedule(IDLE_TIMEOUT.dividedBy(2), this::sweep);
+        context.timers().schedule(IDLE_TIMEOUT.dividedBy(2), this::sweep);
     }
 
     private void sweep() {
@@ -311,6 +294,6 @@ public final class StreamedHealth implements Router, AutoCloseable {
             view.close();
             remove(key, view);
         });
-        streams.close();
+        context.streams().close();
     }
 }

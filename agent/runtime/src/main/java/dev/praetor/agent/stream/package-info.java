@@ -1,6 +1,7 @@
 /**
  * Lets all watchers of a service share one copy of it, and keeps DNS working while no server responds.
- * {@link dev.praetor.agent.stream.ClientReads} puts a client agent's parts together.
+ * {@link dev.praetor.agent.stream.ServiceReads} puts the parts of every agent together, and
+ * {@link dev.praetor.agent.stream.ClientReads} adds those of a client agent.
  *
  * <h2>Views</h2>
  *

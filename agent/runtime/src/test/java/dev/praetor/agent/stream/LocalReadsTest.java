@@ -63,6 +63,7 @@ import dev.praetor.protocol.ConfigMethods;
 import dev.praetor.protocol.Encodings;
 import dev.praetor.protocol.HealthMethods;
 import dev.praetor.protocol.Method;
+import dev.praetor.protocol.MethodRouter;
 import dev.praetor.protocol.Router;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
@@ -151,7 +152,8 @@ final class LocalReadsTest {
     private Router server;
     private ServerPort port;
     private StreamedHealth streams;
-    private LocalReads local;
+    private Router local;
+    private Router dns;
     private ClientReads.Context agent;
 
     @BeforeEach
@@ -201,8 +203,9 @@ final class LocalReadsTest {
         Random random = new Random(1);
         SeenIndexes seen = new SeenIndexes("dc1", clock);
         Calls calls = new Calls(recording, () -> RateLimit.UNLIMITED, ManualMetrics.create(), clock);
+        MethodRouter remote = new MethodRouter(calls);
         streams = new StreamedHealth(
-                calls,
+                remote.handlerOf(HealthMethods.SERVICE_NODES),
                 new ServerStreams(new Dialer(loops, TransportSecurity.PLAIN), () -> address),
                 _ -> true,
                 "dc1",
@@ -213,8 +216,11 @@ final class LocalReadsTest {
         agent = new ClientReads.Context(
                 "dc1", LocalPermissions.OFF, ManualMetrics.create(clock, timers), clock, timers, random);
         streams.onState((key, state) -> seen.note(key, state.index(), state.instances()));
-        local = new LocalReads(streams, _ -> Reply.of(Objects.requireNonNull(consulContact)), agent, seen, denied::add);
-        List.of(seen, local).forEach(calls::observe);
+        LocalReads reads =
+                new LocalReads(streams, _ -> Reply.of(Objects.requireNonNull(consulContact)), agent, seen, denied::add);
+        List.of(seen, reads).forEach(calls::observe);
+        local = remote.with(HealthMethods.SERVICE_NODES, _ -> reads::call);
+        dns = remote.with(HealthMethods.SERVICE_NODES, _ -> reads::callForDns);
         until(() -> describe(server, query("web", ROOT).build(), true).startsWith("["));
         register(server, "a", "web", "passing");
     }
@@ -389,11 +395,11 @@ final class LocalReadsTest {
             timers.advance(Duration.ofSeconds(1));
             // Without this, the test would also pass if every read went to the server.
             ServiceSpecificRequest web = query("web", ROOT).build();
-            warm(local::callForDns, web);
+            warm(dns, web);
             for (int read = 0; read < 25; read++) {
                 ServiceSpecificRequest request = randomQuery(random, pick(random, tokens));
                 boolean overHttp = random.nextBoolean();
-                Router router = overHttp ? local : local::callForDns;
+                Router router = overHttp ? local : dns;
                 String expected = describe(server, request, overHttp);
                 await().pollInSameThread()
                         .pollDelay(Duration.ZERO)
@@ -471,24 +477,22 @@ final class LocalReadsTest {
         register(server, "c", "db", "passing");
         ServiceSpecificRequest web = query("web", ROOT).build();
         ServiceSpecificRequest db = query("db", ROOT).build();
-        warm(local::callForDns, web);
-        warm(local::callForDns, db);
+        warm(dns, web);
+        warm(dns, db);
         lagging = true;
         register(local, "B", "web", "passing");
-        assertThat(isLocal(local::callForDns, db)).isTrue();
-        assertThat(call(local::callForDns, HealthMethods.SERVICE_NODES, web).nodes())
-                .hasSize(2);
+        assertThat(isLocal(dns, db)).isTrue();
+        assertThat(call(dns, HealthMethods.SERVICE_NODES, web).nodes()).hasSize(2);
         assertThat(sentReads.remove().allowStale()).isFalse();
 
         timers.advance(Duration.ofSeconds(2));
-        warm(local::callForDns, db);
+        warm(dns, db);
         call(
                 local,
                 CatalogMethods.DEREGISTER,
                 new DeregisterRequest("", "C", "", "", "", WriteRequest.reportingIndex(ROOT)));
         sentReads.clear();
-        assertThat(call(local::callForDns, HealthMethods.SERVICE_NODES, db).nodes())
-                .isEmpty();
+        assertThat(call(dns, HealthMethods.SERVICE_NODES, db).nodes()).isEmpty();
         assertThat(sentReads.remove().minAppliedIndex()).isNotNull();
     }
 
@@ -503,11 +507,11 @@ final class LocalReadsTest {
             })
     void aTransactionIsVisibleAlthoughTheStreamLags(String operation) {
         ServiceSpecificRequest web = query("web", ROOT).build();
-        warm(local::callForDns, web);
-        String before = describe(local::callForDns, web, true);
+        warm(dns, web);
+        String before = describe(dns, web, true);
         lagging = true;
         write(local, TxnMethods.APPLY, "'Ops': [{" + operation + "}]");
-        assertThat(describe(local::callForDns, web, true)).isNotEqualTo(before).isEqualTo(describe(server, web, true));
+        assertThat(describe(dns, web, true)).isNotEqualTo(before).isEqualTo(describe(server, web, true));
     }
 
     @ParameterizedTest
@@ -516,28 +520,28 @@ final class LocalReadsTest {
         consulContact = consul ? new QueryMeta(1, Duration.ZERO, true, "", false, 0, false) : null;
         register(server, "c", "db", "passing");
         ServiceSpecificRequest web = query("web", ROOT).build();
-        warm(local::callForDns, query("db", ROOT).build());
-        warm(local::callForDns, web);
+        warm(dns, query("db", ROOT).build());
+        warm(dns, web);
         lagging = true;
         register(server, "a", "web", "critical");
 
         call(local, HealthMethods.SERVICE_CHECKS, web);
 
-        assertThat(describe(local::callForDns, web, true)).contains("critical");
-        warm(local::callForDns, query("db", ROOT).build());
-        assertThat(describe(local::callForDns, web, true)).contains("critical");
+        assertThat(describe(dns, web, true)).contains("critical");
+        warm(dns, query("db", ROOT).build());
+        assertThat(describe(dns, web, true)).contains("critical");
     }
 
     @Test
     void aChangeThatATransactionReturnedIsVisibleAlthoughTheStreamLags() {
         ServiceSpecificRequest web = query("web", ROOT).build();
-        warm(local::callForDns, web);
+        warm(dns, web);
         lagging = true;
         register(server, "a", "web", "critical");
 
         write(local, TxnMethods.READ, "'Ops': [{'Check': {'Verb': 'get', 'Check': {'Node': 'a', 'CheckID': 'web'}}}]");
 
-        assertThat(describe(local::callForDns, web, true)).contains("critical");
+        assertThat(describe(dns, web, true)).contains("critical");
     }
 
     @Test
@@ -545,12 +549,12 @@ final class LocalReadsTest {
         ServiceSpecificRequest web = query("web", ROOT).build();
         IndexedCheckServiceNodes before = call(server, HealthMethods.SERVICE_NODES, web);
         register(server, "a", "web", "critical");
-        warm(local::callForDns, web);
+        warm(dns, web);
         onFollower = before;
         frozen = true;
         timers.advance(Duration.ofSeconds(3));
 
-        assertThat(describe(local::callForDns, web, true)).contains("critical");
+        assertThat(describe(dns, web, true)).contains("critical");
     }
 
     /** With a lower index, the lookup would look like a restore, and the copy for an outage would not be served. */
@@ -559,34 +563,31 @@ final class LocalReadsTest {
         ServiceSpecificRequest web = query(
                         "web", token(setPolicy("", "narrow", READ_ONE_NODE)).secretId())
                 .build();
-        warm(local::callForDns, web);
+        warm(dns, web);
         register(server, "c", "web", "passing");
         long index = call(local, HealthMethods.SERVICE_NODES, web).meta().index();
-        warm(local::callForDns, web);
+        warm(dns, web);
 
-        assertThat(call(local::callForDns, HealthMethods.SERVICE_NODES, web)
-                        .meta()
-                        .index())
-                .isEqualTo(index);
+        assertThat(call(dns, HealthMethods.SERVICE_NODES, web).meta().index()).isEqualTo(index);
     }
 
     @Test
     void aViewClosesWhenItsVerificationIsDenied() {
         ServiceSpecificRequest web = query("web", ROOT).build();
-        warm(local::callForDns, web);
+        warm(dns, web);
         HealthView view = streams.view(ViewKey.of(web));
         denying = true;
 
         timers.advance(Duration.ofSeconds(30));
 
         assertThat(view.endStatus()).isEqualTo(Status.OK);
-        assertThat(describe(local::callForDns, web, false)).isEqualTo("error: Permission denied");
+        assertThat(describe(dns, web, false)).isEqualTo("error: Permission denied");
     }
 
     @Test
     void aViewThatMissedAnEventIsReplaced() {
         ServiceSpecificRequest web = query("web", ROOT).build();
-        warm(local::callForDns, web);
+        warm(dns, web);
         lagging = true;
         register(server, "c", "web", "passing");
 
@@ -594,12 +595,12 @@ final class LocalReadsTest {
 
         until(() -> {
             timers.advance(Duration.ofMillis(50));
-            assertThat(describe(local::callForDns, web, false)).contains("[c, ");
+            assertThat(describe(dns, web, false)).contains("[c, ");
             return memory.reserved() == 0;
         });
         lagging = false;
-        warm(local::callForDns, web);
-        assertThat(describe(local::callForDns, web, false)).contains("[c, ");
+        warm(dns, web);
+        assertThat(describe(dns, web, false)).contains("[c, ");
     }
 
     @Test
@@ -688,35 +689,32 @@ final class LocalReadsTest {
     @Test
     void aFrozenServerMakesResultsAgeUntilReadsGoToTheServers() {
         ServiceSpecificRequest web = query("web", ROOT).build();
-        warm(local::callForDns, web);
+        warm(dns, web);
         frozen = true;
         ServiceSpecificRequest bounded = query("web", ROOT)
                 .options(stale(ROOT).maxStaleDuration(Duration.ofSeconds(2)).build())
                 .build();
         timers.advance(Duration.ofMillis(2100));
-        assertThat(isLocal(local::callForDns, bounded)).isFalse();
-        assertThat(call(local::callForDns, HealthMethods.SERVICE_NODES, web)
-                        .meta()
-                        .lastContact())
+        assertThat(isLocal(dns, bounded)).isFalse();
+        assertThat(call(dns, HealthMethods.SERVICE_NODES, web).meta().lastContact())
                 .isGreaterThan(Duration.ofSeconds(2));
         timers.advance(Duration.ofSeconds(3));
-        assertThat(isLocal(local::callForDns, web)).isFalse();
+        assertThat(isLocal(dns, web)).isFalse();
     }
 
     @Test
     void aConsulServerWithoutALeaderDoesNotMakeResultsFresh() {
         ServiceSpecificRequest web = query("web", ROOT).build();
         consulContact = new QueryMeta(1, Duration.ofSeconds(1), false, "", false, 0, false);
-        warm(local::callForDns, web);
-        QueryMeta meta =
-                call(local::callForDns, HealthMethods.SERVICE_NODES, web).meta();
+        warm(dns, web);
+        QueryMeta meta = call(dns, HealthMethods.SERVICE_NODES, web).meta();
         assertThat(meta.lastContact()).isGreaterThanOrEqualTo(Duration.ofSeconds(1));
         assertThat(meta.knownLeader()).isFalse();
 
         consulContact = new QueryMeta(1, Duration.ofNanos(Long.MAX_VALUE), false, "", false, 0, false);
         timers.advance(Duration.ofSeconds(5));
         for (int read = 0; read < 20; read++) {
-            assertThat(isLocal(local::callForDns, web)).isFalse();
+            assertThat(isLocal(dns, web)).isFalse();
         }
     }
 
@@ -733,7 +731,7 @@ final class LocalReadsTest {
         sentReads.clear();
         until(() -> {
             timers.advance(Duration.ofMillis(50));
-            assertThat(describe(local::callForDns, proxies, false)).isEqualTo("[]");
+            assertThat(describe(dns, proxies, false)).isEqualTo("[]");
             // Only reference reads have no age limit.
             return sentReads.stream()
                             .filter(read -> read.maxStaleDuration().isZero())
@@ -746,11 +744,11 @@ final class LocalReadsTest {
     void aDeletedTokenEndsItsView() {
         ACLToken token = token(setPolicy("", "narrow", READ_ONE_NODE));
         ServiceSpecificRequest web = query("web", token.secretId()).build();
-        warm(local::callForDns, web);
+        warm(dns, web);
         assertThat(isLocal(local, web)).isFalse();
         call(server, AclMethods.TOKEN_DELETE, new ACLTokenDeleteRequest(token.accessorId(), "", AS_ROOT));
         until(() -> denied.contains(token.secretId()));
-        assertThat(describe(local::callForDns, web, false)).contains("ACL not found");
+        assertThat(describe(dns, web, false)).contains("ACL not found");
     }
 
     @Test
@@ -776,9 +774,9 @@ final class LocalReadsTest {
 
     @Test
     void onlyStaleReadsAreLocalAndAnIdleViewCloses() {
-        warm(local::callForDns, query("web", ROOT).build());
+        warm(dns, query("web", ROOT).build());
         assertThat(isLocal(
-                        local::callForDns,
+                        dns,
                         query("web", ROOT)
                                 .options(stale(ROOT).allowStale(false).build())
                                 .build()))

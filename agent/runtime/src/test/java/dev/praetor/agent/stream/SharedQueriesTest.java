@@ -18,7 +18,8 @@ import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.Encodings;
 import dev.praetor.protocol.HealthMethods;
 import dev.praetor.protocol.Method;
-import dev.praetor.protocol.Router;
+import dev.praetor.protocol.MethodRouter;
+import dev.praetor.protocol.MethodRouter.Handler;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.settings.QueryTimes;
@@ -35,7 +36,8 @@ final class SharedQueriesTest {
     private final ManualTimers timers = new ManualTimers(clock);
     private final List<Sent> sent = new ArrayList<>();
     private final List<Object> results = new ArrayList<>();
-    private final Router router = new SharedQueries(this::send, _ -> true, QueryTimes.DEFAULT, clock);
+    private final Handler<ServiceSpecificRequest, IndexedCheckServiceNodes> shared = new SharedQueries<>(
+            new MethodRouter(this::send).handlerOf(HealthMethods.SERVICE_NODES), _ -> true, QueryTimes.DEFAULT, clock);
     private int cancellations;
 
     @SuppressWarnings("unchecked")
@@ -54,7 +56,7 @@ final class SharedQueriesTest {
                 .serviceName("web")
                 .options(options.build())
                 .build();
-        Reply<Long> reply = router.call(HealthMethods.SERVICE_NODES, request, Caller.SELF)
+        Reply<Long> reply = shared.call(request, Caller.SELF)
                 .map(response -> response.value().meta().index());
         reply.whenDone(outcome -> results.add(outcome instanceof Outcome.Success<Long>(Long index) ? index : "failed"));
         return reply;

@@ -27,6 +27,7 @@ import dev.praetor.model.request.ServiceSpecificRequestBuilder;
 import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.HealthMethods;
 import dev.praetor.protocol.Method;
+import dev.praetor.protocol.MethodRouter;
 import dev.praetor.protocol.Router;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
@@ -117,7 +118,11 @@ final class StreamedHealthTest {
             }
         };
         health = new StreamedHealth(
-                new SharedQueries(servers, _ -> true, QueryTimes.DEFAULT, new ManualClock()),
+                new SharedQueries<>(
+                        new MethodRouter(servers).handlerOf(HealthMethods.SERVICE_NODES),
+                        _ -> true,
+                        QueryTimes.DEFAULT,
+                        new ManualClock()),
                 streams,
                 _ -> true,
                 "dc1",
@@ -149,7 +154,7 @@ final class StreamedHealthTest {
                         .build())
                 .build();
         CompletableFuture<Object> result = new CompletableFuture<>();
-        health.call(HealthMethods.SERVICE_NODES, request, Caller.SELF)
+        health.call(request, Caller.SELF)
                 .whenDone(outcome -> result.complete(
                         switch (outcome) {
                             case Outcome.Success<RpcResponse<IndexedCheckServiceNodes>> success ->

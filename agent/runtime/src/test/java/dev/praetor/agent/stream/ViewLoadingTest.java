@@ -27,6 +27,7 @@ import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.Encodings;
 import dev.praetor.protocol.HealthMethods;
 import dev.praetor.protocol.Method;
+import dev.praetor.protocol.MethodRouter;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.settings.QueryTimes;
@@ -56,7 +57,14 @@ final class ViewLoadingTest {
     private final List<Query> queries = new ArrayList<>();
     private final List<String> results = new ArrayList<>();
     private final StreamedHealth health = new StreamedHealth(
-            this::send, new Streams(), _ -> true, "dc1", QueryTimes.DEFAULT, timers, new Random(1), memory);
+            new MethodRouter(this::send).handlerOf(HealthMethods.SERVICE_NODES),
+            new Streams(),
+            _ -> true,
+            "dc1",
+            QueryTimes.DEFAULT,
+            timers,
+            new Random(1),
+            memory);
     private boolean reachable = true;
 
     private final class Streams implements Subscriptions {
@@ -96,7 +104,7 @@ final class ViewLoadingTest {
                 .serviceName(service)
                 .options(options.build())
                 .build();
-        Reply<String> reply = health.call(HealthMethods.SERVICE_NODES, request, Caller.SELF)
+        Reply<String> reply = health.call(request, Caller.SELF)
                 .map(response -> service + "@" + response.value().meta().index());
         reply.whenDone(
                 outcome -> results.add(outcome instanceof Outcome.Success<String>(String text) ? text : "failed"));
