@@ -8,7 +8,6 @@ import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.key.RpcKeys;
 import dev.praetor.agent.limit.Calls;
 import dev.praetor.agent.limit.RateLimit;
-import dev.praetor.agent.limit.RemoteCallLimit;
 import dev.praetor.agent.stream.ClientReads;
 import dev.praetor.agent.stream.ConsulPeering;
 import dev.praetor.agent.telemetry.GrpcTelemetry;
@@ -58,7 +57,6 @@ record ClientCore(
         LeaderHold hold,
         ServerHealth health,
         ServerRebalancer rebalancer,
-        Router router,
         ConsulPeering peering,
         ClientReads reads,
         SnapshotService snapshots,
@@ -107,20 +105,11 @@ record ClientCore(
         ServerRebalancer rebalancer = new ServerRebalancer(() -> List.of(health), probe::ping, timers, random);
         rebalancer.start();
         ServerClient direct = new ServerClient(connectionPool, health, times, time.clock());
-        // An RPC passes ClientReads, Calls, ConsulPeering, TicketRouter and ClientRouter. A read that a
-        // stream serves sends no RPC, so it must not count against the rate limit; a peering call that goes over gRPC
-        // must.
         ClientRouter held = new ClientRouter(direct, hold);
         PingedBases bases = new PingedBases(held, gossip.servers()::areConsul, time.clock());
-        ConsulPeering peering = new ConsulPeering(
-                new TicketRouter(held, datacenter, bases, hold),
-                gossip.servers()::areConsul,
-                dialer,
-                health,
-                times,
-                timers);
+        ConsulPeering peering = new ConsulPeering(gossip.servers()::areConsul, dialer, health, times, timers);
         Calls calls = new Calls(
-                new RemoteCallLimit(peering, datacenter),
+                new Delivery(datacenter, peering, new TicketRouter(held, datacenter, bases, hold), held),
                 RateLimit.following(agent::current, RateLimit::ofRpcs),
                 agent.metrics,
                 time.clock());
@@ -149,11 +138,15 @@ record ClientCore(
                 hold,
                 health,
                 rebalancer,
-                reads.router(),
                 peering,
                 reads,
                 new SnapshotClient(health, new SnapshotDialer(dialer)::open, agent.blocking),
                 gate);
+    }
+
+    @Override
+    public Router router() {
+        return reads.router();
     }
 
     @Override
@@ -168,7 +161,7 @@ record ClientCore(
 
     @Override
     public Methods publicMethods(Method dns, AgentMesh mesh) {
-        return PublicMethods.ofClient(router, dns, mesh.methods(null));
+        return PublicMethods.ofClient(router(), dns, mesh.methods(null));
     }
 
     @Override

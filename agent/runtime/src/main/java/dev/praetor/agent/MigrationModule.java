@@ -42,7 +42,7 @@ final class MigrationModule {
     private final SettingsGuard guard;
     private final ServerNode node;
     private final ServerNetwork network;
-    private final ConsulPeering router;
+    private final ConsulPeering peering;
     private @Nullable Watch rootsWatch;
     private volatile List<CARoot> consulRoots = List.of();
 
@@ -84,14 +84,13 @@ final class MigrationModule {
                 extensions.migrating(standby, coordinator, List.of(standby, coordinator)));
         // Consul serves peering only over gRPC, which this server's own port relays.
         ServerAddress self = Objects.requireNonNull(gossip.servers().server(agent.nodeId));
-        router = new ConsulPeering(
-                node.router(), standby::relays, network.dialer(), () -> self, standby.times(), agent.timers);
+        peering = new ConsulPeering(standby::relays, network.dialer(), () -> self, standby.times(), agent.timers);
         guard.start();
     }
 
-    /** Defers the use of the router, which needs the server, which needs the coordinator. */
     private <Q, R> Reply<RpcResponse<R>> callServer(Method<Q, R> method, Q request, Caller caller) {
-        return router.call(method, request, caller);
+        Reply<RpcResponse<R>> overGrpc = peering.tryCall(method, request);
+        return overGrpc != null ? overGrpc : node.router().call(method, request, caller);
     }
 
     /** Returns whether Consul's servers still handle this server's RPCs. */
@@ -104,13 +103,13 @@ final class MigrationModule {
     }
 
     Router router() {
-        return router;
+        return this::callServer;
     }
 
     /** Returns the roots that sign the certificates of client agents. A standby follows Consul's. Call it once. */
     Supplier<List<CARoot>> meshRoots(AgentContext agent, Supplier<List<CARoot>> stored) {
-        RootsQuery query =
-                new RootsQuery(router, agent.config.node().datacenter(), agent.config.queryTimes(), agent.host.time());
+        RootsQuery query = new RootsQuery(
+                router(), agent.config.node().datacenter(), agent.config.queryTimes(), agent.host.time());
         rootsWatch = query.follow(new Watch.Listener<>() {
             @Override
             public void changed(IndexedCARoots roots) {
@@ -148,6 +147,6 @@ final class MigrationModule {
         if (rootsWatch != null) {
             rootsWatch.close();
         }
-        router.close();
+        peering.close();
     }
 }

@@ -11,10 +11,8 @@ import dev.praetor.grpc.http2.ClientConnection;
 import dev.praetor.grpc.peering.PeeringCall;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.feature.Feature;
-import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.Encodings;
 import dev.praetor.protocol.Method;
-import dev.praetor.protocol.Router;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.rpc.client.Dialer;
@@ -25,13 +23,9 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A client agent's router for peering while its servers run Consul, which serves these methods only over gRPC. Other
- * calls pass through. Thread-safe.
- */
-public final class ConsulPeering implements Router, AutoCloseable {
+/** Sends peering calls to Consul's servers, which serve these methods only over gRPC. Thread-safe. */
+public final class ConsulPeering implements AutoCloseable {
 
-    private final Router delegate;
     private final BooleanSupplier consulServers;
     private final ServerStreams streams;
     private final CallTimes times;
@@ -39,27 +33,19 @@ public final class ConsulPeering implements Router, AutoCloseable {
 
     /** @param consulServers whether the datacenter's servers currently run Consul */
     public ConsulPeering(
-            Router delegate,
-            BooleanSupplier consulServers,
-            Dialer dialer,
-            Destination servers,
-            CallTimes times,
-            Timers timers) {
-        this.delegate = delegate;
+            BooleanSupplier consulServers, Dialer dialer, Destination servers, CallTimes times, Timers timers) {
         this.consulServers = consulServers;
         this.streams = new ServerStreams(dialer, servers);
         this.times = times;
         this.timers = timers;
     }
 
-    @Override
-    public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
+    /** Returns {@code null}, and sends nothing, unless this is such a call. */
+    public <Q, R> @Nullable Reply<RpcResponse<R>> tryCall(Method<Q, R> method, Q request) {
         PeeringCall<R> call = method.feature().equals(Feature.PEERING) && consulServers.getAsBoolean()
                 ? PeeringCall.of(method, request)
                 : null;
-        return call == null
-                ? delegate.call(method, request, caller)
-                : send(call, times.of(method.routing().optionsOf(request)));
+        return call == null ? null : send(call, times.of(method.routing().optionsOf(request)));
     }
 
     private <R> Reply<RpcResponse<R>> send(PeeringCall<R> call, Duration timeout) {

@@ -45,6 +45,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -84,12 +85,6 @@ final class ConsulPeeringTest {
                 return (Reply<RpcResponse<R>>) (Reply<?>) reply;
             }
         };
-        Router msgpack = new Router() {
-            @Override
-            public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
-                return Reply.failed(new RpcException("passed through"));
-            }
-        };
         Methods.Builder methods = new Methods.Builder();
         PeeringService.addTo(methods, server, (_, _, method) -> method);
         PortServices services = new PortServices((_, _, _) -> Reply.of(new byte[0]))
@@ -97,7 +92,6 @@ final class ConsulPeeringTest {
         port = new ServerPort(loops, services, () -> PortLimits.DEFAULT, TransportSecurity.PLAIN, RpcObserver.NONE);
         ServerAddress address = new ServerAddress("dc1", "s1", port.bind(new InetSocketAddress("127.0.0.1", 0)), false);
         client = new ConsulPeering(
-                msgpack,
                 consulServers::get,
                 new Dialer(loops, TransportSecurity.PLAIN),
                 () -> address,
@@ -172,7 +166,9 @@ final class ConsulPeeringTest {
     /** Returns the response, or the error message. */
     private <Q, R> CompletableFuture<Object> call(Method<Q, R> method, Q request) {
         CompletableFuture<Object> result = new CompletableFuture<>();
-        client.call(method, request, Caller.SELF)
+        Objects.requireNonNullElse(
+                        client.tryCall(method, request),
+                        Reply.<RpcResponse<R>>failed(new RpcException("passed through")))
                 .whenDone(outcome -> result.complete(
                         switch (outcome) {
                             case Outcome.Success<RpcResponse<R>>(RpcResponse<R> response) -> response.value();

@@ -1,9 +1,13 @@
-package dev.praetor.agent.limit;
+package dev.praetor.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 
+import dev.praetor.agent.stream.ConsulPeering;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.base.time.ManualClock;
+import dev.praetor.base.time.ManualTimers;
 import dev.praetor.model.request.ServiceSpecificRequest;
 import dev.praetor.model.request.ServiceSpecificRequestBuilder;
 import dev.praetor.protocol.Caller;
@@ -11,12 +15,29 @@ import dev.praetor.protocol.HealthMethods;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.Router;
 import dev.praetor.protocol.RpcResponse;
+import dev.praetor.protocol.settings.QueryTimes;
+import dev.praetor.rpc.Loops;
+import dev.praetor.rpc.TransportSecurity;
+import dev.praetor.rpc.client.Dialer;
+import dev.praetor.rpc.delivery.CallTimes;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-class RemoteCallLimitTest {
+class DeliveryTest {
+
+    @AutoClose
+    private final Loops loops = Loops.create(1);
+
+    private final ConsulPeering peering = new ConsulPeering(
+            () -> false,
+            new Dialer(loops, TransportSecurity.PLAIN),
+            () -> fail("these servers do not run Consul"),
+            new CallTimes(() -> Duration.ZERO, Duration.ZERO, QueryTimes.DEFAULT),
+            new ManualTimers(new ManualClock()));
 
     @Test
     void limitsEachRemoteDatacenterButNotTheLocalOne() {
@@ -28,7 +49,7 @@ class RemoteCallLimitTest {
                 return new PendingReply<>();
             }
         };
-        Router limited = new RemoteCallLimit(silent, "dc1");
+        Router limited = new Delivery("dc1", peering, silent, silent);
         for (String datacenter : List.of("dc2", "dc3", "dc1")) {
             ServiceSpecificRequest request =
                     new ServiceSpecificRequestBuilder().datacenter(datacenter).build();
