@@ -64,8 +64,8 @@ import java.util.concurrent.ThreadFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The server's part of the request chain, from a caller to an endpoint; {@link #call} lists its steps. Snapshot
- * requests and change streams share its token resolver and its wait for a leader. Thread-safe.
+ * The server's part of the request chain, from a caller to an endpoint. Snapshot requests and change streams share its
+ * token resolver and its wait for a leader. Thread-safe.
  */
 final class RequestRouting implements Router, AutoCloseable {
 
@@ -164,25 +164,10 @@ final class RequestRouting implements Router, AutoCloseable {
                 hold);
     }
 
-    /**
-     * Handles an RPC from the server port, or from this server's agent, whose part of the chain is in
-     * {@code ServerCore.routers}. During a migration, the {@link Relay} first decides whether Consul gets the RPC
-     * instead. The steps are:
-     *
-     * <ol>
-     *   <li>The observer measures the RPC. It is first, so that it counts each RPC once, including those that a later
-     *       step rejects or routes again.
-     *   <li>A request that only the primary datacenter can handle is addressed to it. This precedes the other steps,
-     *       because they depend on the target datacenter.
-     *   <li>The feature gate rejects a method that some server lacks. It precedes forwarding, so that the error names
-     *       the old servers even if the leader is one of them.
-     *   <li>{@link TicketRouter} gives a write a ticket unless it has one, and repeats it if its outcome is unknown.
-     *   <li>{@link ServerRouter} forwards the RPC, or resolves its token and calls the endpoint. An endpoint's writes
-     *       then pass the {@link WriteChain}.
-     * </ol>
-     */
+    /** Handles an RPC from the server port or from this server's agent. */
     @Override
     public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
+        // Measuring comes first, so that an RPC counts once even if it is rejected or routed again.
         return observer.receive(method, request, () -> {
             Q addressed =
                     settings.primary().redirect(method, request, settings.acl().enabled());
@@ -190,6 +175,7 @@ final class RequestRouting implements Router, AutoCloseable {
         });
     }
 
+    /** Precedes forwarding, so that the error names the old servers even if the leader is one of them. */
     private <Q, R> Reply<RpcResponse<R>> requireFeature(Method<Q, R> method, Q request, Caller caller) {
         FeatureGate gate = writes.features();
         if (gate.isOpen(method.feature()) || isGatedElsewhere(method.routing(), request)) {

@@ -211,24 +211,7 @@ record ServerCore(
         ServiceTelemetry.install(agent.metrics, raft, agent.clock);
     }
 
-    /**
-     * Builds the agent's part of the request chain; the server's part is {@code RequestRouting.call}. An RPC from an
-     * HTTP handler passes these layers:
-     *
-     * <ol>
-     *   <li>{@code Api} translates the addresses in the response. It is first, because only HTTP responses are
-     *       translated here and the cache must hold the originals.
-     *   <li>{@link AgentContext#router} counts the RPC, including one that a limit rejects, and holds it until this
-     *       method has run. DNS, anti-entropy and the cache enter here.
-     *   <li>{@code StreamedHealth} serves watches of other datacenters' services from views, and {@code SharedQueries}
-     *       merges the identical watches that remain. They precede the limits, which count only the RPCs that are sent.
-     *   <li>{@link Calls} applies {@code limits.rpc_rate} to this agent's own RPCs. It precedes the server's
-     *       limit, as on a client agent, so an RPC that it rejects uses none of the server's allowance.
-     *   <li>{@link LimitedRouter} applies {@code limits.request_limits}, which the server port shares. Peers enter
-     *       here, because their calls are not the agent's own.
-     *   <li>During a migration, {@link MigrationModule#router} sends peering calls to Consul over gRPC.
-     * </ol>
-     */
+    /** Builds the steps of the request chain that precede the server; see {@link AgentRouter}. */
     private static ServerCore routers(
             AgentContext agent,
             ServerNode node,

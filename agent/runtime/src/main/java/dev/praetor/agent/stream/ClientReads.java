@@ -21,8 +21,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client agent's {@link ServiceReads}, with the two steps that precede them unless a setting has disabled those:
- * {@link DnsFallback} for the reads of DNS, and then {@link LocalReads} for health queries. Thread-safe.
+ * A client agent's {@link ServiceReads}, with {@link LocalReads} and {@link DnsFallback} unless a setting has disabled
+ * them. Thread-safe.
  */
 public final class ClientReads implements AutoCloseable {
 
