@@ -6,8 +6,11 @@ set -eu
 scratch_system
 ln -s "$1" /usr/lib/praetor
 install "${0%/*}/systemctl.sh" /usr/local/bin/systemctl
-mkdir -p /var/lib/nginx /var/log/nginx /etc/systemd/system /etc/praetor-mirror/edge /run/units
-install -d -o postgres /run/postgresql
+mkdir -p /etc/systemd/system /etc/praetor-mirror/edge /run/units
+# What the programs' packages create when they are installed.
+mkdir -p /var/lib/nginx /var/log/nginx /var/lib/haproxy /run/haproxy
+install -d -o postgres /run/postgresql /var/log/postgresql
+ln -sf /etc/nginx/sites-available/default /etc/nginx/sites-enabled/default
 : >ready
 # A shell that waits also reaps orphans.
 cat || true

@@ -33,12 +33,25 @@ is_running() {
 }
 
 # Copies the staged version to $copy. Absolute paths into the live version are rewritten, or the check would read the
-# old files. The mirror deletes the copy, because it has a version's name.
+# old files. The mirror deletes the copy and any file named $copy.*, because they have a version's name.
 copy_staged() {
     copy=${PRAETOR_STAGED:?is set by kv mirror for its -check}.check
     cp -a "$PRAETOR_STAGED" "$copy"
     LC_ALL=C grep -rlIZF "$current" "$copy" | LC_ALL=C xargs -0r sed -Ei "s#$current([^A-Za-z0-9._-]|\$)#$copy\\1#g"
 }
+
+# Passes the lines of its input to the mirror, which adds the files that they name to its report.
+note() {
+    cat >>"${PRAETOR_NOTES:-/dev/null}" || true
+}
+
+# Reads a program's error messages, and notes the mirrored files and lines that they name.
+note_errors() {
+    LC_ALL=C grep -aoE "$copy/[^]:\"')]+(:[0-9]+)?" | sed "s#^$copy/#error #" | note
+}
+
+# shellcheck source=unread.sh
+. "$(dirname "$0")/unread.sh"
 
 main() {
     case $#:${1-}:${2-} in

@@ -25,7 +25,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Runs docs/develop/nginx.md for each program, on three machines of a cluster from {@code init}. */
+/**
+ * Runs docs/develop/nginx.md for each program, on three machines of a cluster from {@code init}. It starts from the
+ * configuration of the program's package.
+ */
 @Tag("slow")
 @Tag("soak")
 @ParameterizedClass
@@ -43,6 +46,7 @@ final class MirrorGuideTest {
 
     private EnrolledCluster cluster;
     private int upstream;
+    private String stock;
 
     MirrorGuideTest(MirroredProgram program) {
         this.program = program;
@@ -59,8 +63,11 @@ final class MirrorGuideTest {
             addMachine(node);
         }
         upstream = program.name().equals("pgbouncer") ? startDatabase() : startApplication();
+        Files.copy(cluster.file(EnrolledCluster.FIRST, "ca.pem"), directory.resolve("ca.pem"));
         job("export CONSUL_HTTP_TOKEN_FILE=s1/management.token\n" + block("tokens"))
                 .assertSuccess();
+        job(block("copy").replace("nginx", program.name())).assertSuccess();
+        stock = Files.readString(directory.resolve("config/edge").resolve(program.file()));
         commit(1, upstream, "");
         job(block("store")).assertSuccess();
         onAll("cp '" + directory + "/edge.token' /etc/praetor-mirror/edge/token; umask 077\n"
@@ -77,8 +84,18 @@ final class MirrorGuideTest {
 
     @Test
     void aBadCommitReachesOneInstanceAndAGoodOneReachesAll() throws IOException {
+        String location = " at " + program.file() + ":"
+                + (config(1, upstream, "MARK")
+                                .lines()
+                                .map(String::strip)
+                                .toList()
+                                .indexOf("MARK")
+                        + 1);
         for (BadChange change : List.of(
-                new BadChange(upstream, "nonsense;", "-check ("),
+                new BadChange(
+                        upstream,
+                        "nonsense here;",
+                        "-check (/usr/lib/praetor/mirror/" + program + ") failed with exit code 1" + location),
                 new BadChange(upstream, program.ignored(), "-reload ("),
                 new BadChange(Ports.free(), "", "critical"))) {
             failOnOneInstance(change);
@@ -86,9 +103,13 @@ final class MirrorGuideTest {
             awaitVersion(1);
         }
 
+        failWithThePathsOfThePackage();
+
         onAll("touch /run/dependency");
         commit(3, upstream, program.dependent());
-        job(block("rollout")).assertSuccess();
+        job("echo 'Not configuration.' >config/edge/README; echo >>config/edge/" + program.secondFile())
+                .assertSuccess();
+        assertThat(job(block("rollout")).assertSuccess()).contains("has not tried them: edge/README\n");
         awaitVersion(3);
 
         // The program can no longer start on version 3.
@@ -100,6 +121,22 @@ final class MirrorGuideTest {
         onAll("systemctl start " + program);
         awaitVersion(4);
         onAll("systemctl reload " + program);
+    }
+
+    /** Undoes the guide's change of the paths, and edits a file that the program would then take from the package. */
+    private void failWithThePathsOfThePackage() throws IOException {
+        commit(1, upstream, "");
+        Result job = job("""
+            cp -r config/edge config/undone
+            find config/undone -type f -exec sed -i 's|/etc/praetor-mirror/edge/current/|/etc/%s/|' {} +
+            echo >>config/undone/%s
+            """.formatted(program, program.secondFile())
+                + block("rollout").replace("config/edge", "config/undone"));
+        assertThat(job.status()).as(job.output()).isEqualTo(1);
+        assertThat(job.output())
+                .containsPattern("exit code 1 at " + program + "\\.\\w+:\\d+")
+                .contains("Nothing was stored");
+        awaitVersion(1);
     }
 
     private void failOnOneInstance(BadChange change) throws IOException {
@@ -157,15 +194,18 @@ final class MirrorGuideTest {
     }
 
     private void commit(int version, int port, String line) throws IOException {
-        Path files = Files.createDirectories(directory.resolve("config/edge"));
+        Path files = directory.resolve("config/edge");
         Files.writeString(files.resolve("htpasswd"), "a:{PLAIN}b\n");
         Files.writeString(files.resolve("userlist.txt"), "\"monitor\" \"secret\"\n");
-        Files.writeString(
-                files.resolve(program.file()),
-                program.config()
-                        .replace("EXTRA", line)
-                        .replace("UPSTREAM", String.valueOf(port))
-                        .replace("VERSION", String.valueOf(version)));
+        Files.writeString(files.resolve(program.file()), config(version, port, line));
+    }
+
+    private String config(int version, int port, String line) {
+        return program.config()
+                .replace("EXTRA", line)
+                .replace("UPSTREAM", String.valueOf(port))
+                .replace("VERSION", String.valueOf(version))
+                .replace("STOCK", stock);
     }
 
     private void addMachine(String node) throws IOException {
@@ -204,7 +244,9 @@ final class MirrorGuideTest {
         machines.forEach(machine -> machine.run(script));
     }
 
-    private Result job(String script) {
-        return machines.getFirst().attempt("cd '" + directory + "'\n" + script);
+    private Result job(String script) throws IOException {
+        String connect =
+                block("connect").replace("10.0.0.1:8501", "127.0.0.1:" + cluster.httpsPort(EnrolledCluster.FIRST));
+        return machines.getFirst().attempt("cd '" + directory + "'\n" + connect + script);
     }
 }

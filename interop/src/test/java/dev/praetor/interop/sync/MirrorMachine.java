@@ -32,12 +32,12 @@ final class MirrorMachine implements AutoCloseable {
         Prerequisites.assume(
                 ExternalProgram.runToExit(TIMEOUT, directory, Map.of(), probe).status() == 0,
                 "this test needs root on a machine that allows containers");
-        String installed = "PATH=$PATH:/usr/sbin; which nginx haproxy pgbouncer psql pgrep";
+        String installed = "PATH=$PATH:/usr/sbin; which nginx haproxy pgbouncer psql pgrep && ls /etc/nginx";
         Prerequisites.requireInstalled(
                 ExternalProgram.runToExit(TIMEOUT, directory, Map.of(), List.of("sh", "-c", installed))
                                 .status()
                         == 0,
-                "nginx, HAProxy, PgBouncer, psql or pgrep");
+                "nginx with its configuration, HAProxy, PgBouncer, psql or pgrep");
         String home =
                 Executable.root().resolve("build/distribution/target/praetor").toString();
         Path log = directory.resolve("log");

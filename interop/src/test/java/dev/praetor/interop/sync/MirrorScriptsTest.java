@@ -19,4 +19,13 @@ final class MirrorScriptsTest {
             machine.run("unshare -n sh '" + MirrorMachine.SCRIPTS + "/scripts.sh' " + program);
         }
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"nginx", "haproxy", "pgbouncer"})
+    void namesUnreadFilesAndTheLocationsOfErrors(String program, @TempDir Path directory) throws IOException {
+        try (MirrorMachine machine = new MirrorMachine(directory, Map.of())) {
+            machine.write("/run/copy.sh", MirroredProgram.block("copy").replace("nginx", program));
+            machine.run("unshare -n sh '" + MirrorMachine.SCRIPTS + "/notes.sh' " + program);
+        }
+    }
 }

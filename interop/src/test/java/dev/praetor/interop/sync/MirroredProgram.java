@@ -9,7 +9,10 @@ import java.util.regex.Pattern;
 /**
  * A program of docs/develop/nginx.md. The machines share a network, so each has its own {@code $PORT}.
  *
- * @param config has the placeholders {@code UPSTREAM} for a port, {@code VERSION} for a number and {@code EXTRA}
+ * @param file the file that the user edits
+ * @param config its contents, with the placeholders {@code STOCK} for the package's version, {@code UPSTREAM} for a port,
+ *     {@code VERSION} for a number and {@code EXTRA}
+ * @param secondFile a file that the package's configuration refers to by its full path
  * @param listen the contents of {@code /run/listen}, with the placeholder {@code PORT}
  * @param probe a command that passes through the program to the upstream, and prints the version
  * @param ignored a valid line that a running program does not load
@@ -19,6 +22,7 @@ record MirroredProgram(
         String name,
         String file,
         String config,
+        String secondFile,
         String service,
         String listen,
         String probe,
@@ -29,17 +33,16 @@ record MirroredProgram(
 
     static List<MirroredProgram> all() throws IOException {
         // The workers open the password file, not the master.
-        String nginx = block("nginx.conf")
-                .replace("10.0.0.5:8080", "127.0.0.1:UPSTREAM")
-                .replace("listen 80;", """
+        String nginx =
+                block("default").replace("10.0.0.5:8080", "127.0.0.1:UPSTREAM").replace("listen 80;", """
                     include /run/listen;
                     add_header version VERSION;
                     location /private { auth_basic on; auth_basic_user_file htpasswd; proxy_pass http://127.0.0.1:UPSTREAM; }
                     EXTRA
                     """);
         String haproxy = """
+            STOCK
             listen edge
-                mode http
                 retries 0
                 bind "127.0.0.1:$PORT"
                 http-response set-header version VERSION
@@ -47,23 +50,20 @@ record MirroredProgram(
                 EXTRA
             """;
         String pgbouncer = """
-            [databases]
-            app = host=127.0.0.1 port=UPSTREAM dbname=postgres connect_query='SET edge.version = VERSION'
-            [pgbouncer]
-            listen_addr = 127.0.0.1
-            unix_socket_dir = /run/postgresql
-            auth_type = md5
-            auth_file = /etc/praetor-mirror/edge/current/userlist.txt
+            STOCK
             pool_mode = transaction
             server_login_retry = 1
             %include /run/listen
             EXTRA
+            [databases]
+            app = host=127.0.0.1 port=UPSTREAM dbname=postgres connect_query='SET edge.version = VERSION'
             """;
         return List.of(
                 new MirroredProgram(
                         "nginx",
-                        "nginx.conf",
+                        "sites-enabled/default",
                         nginx,
+                        "mime.types",
                         block("service.hcl"),
                         "listen 127.0.0.1:PORT;",
                         CURL,
@@ -73,6 +73,7 @@ record MirroredProgram(
                         "haproxy",
                         "haproxy.cfg",
                         haproxy,
+                        "errors/503.http",
                         block("service.hcl"),
                         "",
                         CURL,
@@ -83,6 +84,7 @@ record MirroredProgram(
                         "pgbouncer",
                         "pgbouncer.ini",
                         pgbouncer,
+                        "userlist.txt",
                         block("pgbouncer-service.hcl"),
                         "listen_port = PORT",
                         "timeout 20 psql -XAtc 'SHOW edge.version' postgres://monitor:secret@127.0.0.1:$PORT/app",

@@ -42,7 +42,7 @@ public final class KeyFiles {
     }
 
     /** Returns why a sync can never produce a name, or null if it can. */
-    static @Nullable String whyNoFile(String name) {
+    public static @Nullable String whyNoFile(String name) {
         if (name.isEmpty()) {
             return null;
         }

@@ -108,6 +108,15 @@ final class Installer {
         }
     }
 
+    /** Leaves the outcome of a report for the {@code setup} script, which waits for the first one. */
+    void recordReport(String error) {
+        try {
+            versions.recordReport(error);
+        } catch (IOException e) {
+            log.error("Cannot record the outcome of the report: " + FileErrors.reason(e));
+        }
+    }
+
     private Result tryAdvance(StoredKeys keys, Hook.Guard guard) throws InterruptedException {
         String reason;
         try {
@@ -150,7 +159,7 @@ final class Installer {
             Notes notes = new Notes(version, keys.entries());
             check.check(notes, guard);
             Path good = versions.good();
-            unread = good == null ? null : new Unread(version, notes.unreadChanges(good));
+            unread = good == null ? null : new Unread(version, notes.unreadChanges(keys.prefix(), good));
         }
         if (!offer.isCandidate && (wasInPlace || !versions.hasGood())) {
             versions.replaceGood(version);

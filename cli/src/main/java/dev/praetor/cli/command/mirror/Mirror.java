@@ -45,6 +45,7 @@ final class Mirror {
     private Duration wait = WAIT.max();
     private String readError = "";
     private String reportError = "";
+    private @Nullable String recordedError;
     private boolean warnedOfFiltering;
 
     Mirror(MirrorClient client, Installer installer, MirrorLog log) {
@@ -191,6 +192,9 @@ final class Mirror {
     }
 
     private void report(Revision revision, Result result) throws InterruptedException {
+        if (client.subject().serviceId().isEmpty()) {
+            return;
+        }
         try {
             client.report(revision, result);
             reportError = "";
@@ -199,6 +203,10 @@ final class Mirror {
                     ? "the instance is not registered yet, or the agent does not support config reports"
                     : e.getMessage();
             reportError = logIfNew("Cannot report for " + client.subject().serviceId() + ": " + cause, reportError);
+        }
+        if (!reportError.equals(recordedError)) {
+            recordedError = reportError;
+            installer.recordReport(reportError);
         }
     }
 

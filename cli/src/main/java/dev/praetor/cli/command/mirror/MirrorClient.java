@@ -56,9 +56,6 @@ record MirrorClient(
     }
 
     void report(Revision revision, Result result) throws ClientException {
-        if (subject.serviceId().isEmpty()) {
-            return;
-        }
         ConfigReport report = new ConfigReport(
                 subject.node(),
                 subject.serviceId(),

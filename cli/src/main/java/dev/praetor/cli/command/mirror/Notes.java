@@ -55,21 +55,25 @@ record Notes(Path version, Map<String, DirEntry> files) {
         return "";
     }
 
-    /** Returns the keys whose files the program has not read, although they differ from those in another version. */
-    List<String> unreadChanges(Path earlier) {
+    /** Returns the keys whose files the program has not read, although they were changed or deleted since a version. */
+    List<String> unreadChanges(String prefix, Path earlier) {
         return read("unread ").stream()
-                .filter(this::isFile)
+                .filter(name -> isFile(name) || hasFile(earlier, name))
                 .distinct()
                 .sorted()
                 .filter(name -> differs(name, earlier))
-                .map(name -> entry(name).key().utf8())
+                .map(name -> prefix + name)
                 .toList();
+    }
+
+    private static boolean hasFile(Path directory, String name) {
+        return KeyFiles.whyNoFile(name) == null && Files.isRegularFile(directory.resolve(name), NOFOLLOW_LINKS);
     }
 
     private boolean differs(String name, Path earlier) {
         try {
             return Files.mismatch(version.resolve(name), earlier.resolve(name)) >= 0;
-        } catch (IOException isNew) {
+        } catch (IOException isNewOrDeleted) {
             return true;
         }
     }

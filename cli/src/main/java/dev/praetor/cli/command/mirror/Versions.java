@@ -201,6 +201,11 @@ final class Versions implements Closeable {
         }
     }
 
+    /** Records why the last report failed, or an empty string if it succeeded. */
+    void recordReport(String error) throws IOException {
+        DurableFile.replace(state.resolve("report"), error);
+    }
+
     void requireReload() throws IOException {
         if (!needsReload()) {
             DurableFile.create(reloadMarker, new byte[0], "rw-------");

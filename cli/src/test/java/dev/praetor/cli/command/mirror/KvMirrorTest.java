@@ -108,6 +108,16 @@ class KvMirrorTest {
     }
 
     @Test
+    void reportsADeletedKeyThatTheProgramDidNotRead() {
+        put("gone", "x");
+        follow("-check=printf 'unread %s\\n' gone never ../lock /etc/passwd >>\"$PRAETOR_NOTES\"");
+        awaitReport("applied");
+
+        agent.delete("/v1/kv/" + name + "/gone");
+        assertThat(awaitReport("applied")).contains("\"not read: " + name + "/gone\"");
+    }
+
+    @Test
     void reportsTheChangedKeysThatTheProgramDidNotRead() {
         put("same", "x");
         follow("-check=printf 'unread %s\\n' same 'new file' secret >>\"$PRAETOR_NOTES\"");
