@@ -32,7 +32,7 @@ echo "$2 $commit $date" >"$home/lib/release"
 chmod 755 "$home/praetor"
 [ ! -d "$home/mirror" ] || find "$home/mirror" -type f ! -name '*.*' -exec chmod 755 {} +
 sh "$(dirname "$0")/launcher-jar.sh" "$home"
-cat "$home/praetor" "$home"/lib/praetor-*.jar | cksum >"$home/lib/checksum"
+cat "$home/praetor" "$home"/lib/jvm/* "$home"/lib/praetor-*.jar | cksum >"$home/lib/checksum"
 "$home/praetor" --make-cache "$caches" || echo "praetor: continuing without a startup cache; starts will be slower" >&2
 # The launcher's own build creates no archive.
 [ "$3" = dev ] || sh "$(dirname "$0")/archive-cache.sh" "$home" || echo "praetor: the archive will have no startup cache" >&2

@@ -43,7 +43,7 @@ copy() {
 # shellcheck disable=SC2046
 copy "$system" lib/native $(cd "$bundle" && find lib -name '*.jar' ! -name 'praetor-*')
 # shellcheck disable=SC2046
-copy "$program" praetor $(cd "$bundle" && find lib -maxdepth 1 -type f \( -name 'praetor-*' -o ! -name '*.jar' \)) LICENSE NOTICE THIRD-PARTY.md sbom.cdx.json licenses
+copy "$program" praetor lib/jvm $(cd "$bundle" && find lib -maxdepth 1 -type f \( -name 'praetor-*' -o ! -name '*.jar' \)) LICENSE NOTICE THIRD-PARTY.md sbom.cdx.json licenses
 "$here/extend-sbom.sh" "$program/usr/lib/praetor/sbom.cdx.json" "$runtime" "$system"
 cp "$program/usr/lib/praetor/sbom.cdx.json" "${image%.tar}.cdx.json"
 ln -s ../lib/praetor/praetor "$program/usr/bin/praetor"

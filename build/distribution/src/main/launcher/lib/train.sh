@@ -48,11 +48,12 @@ start_trained() {
     [ "$name" != peer ] || recording=-XX:TieredStopAtLevel=1
     # Only a server needs the profiles that the optimizing compiler collects. A method that ran at level 2 in training
     # starts there too, as quick code without profiling, and is optimized only once it has been called very often.
-    compilation=-XX:TieredStopAtLevel=2
-    [ "$name" != agent ] || compilation=$inlining
+    compilation=-XX:TieredStopAtLevel=2 thresholds=''
+    # The server trains with its usual inlining, but with the JVM's default thresholds.
+    [ "$name" != agent ] || compilation=@$jvm/server.options thresholds=-XX:CompileThresholdScaling=1
     # shellcheck disable=SC2086
-    "$jdk/bin/java" $flags $serial $compilation "$libraries" $server_sizes $any_processor -XX:CompileCommandFile="$home/lib/not-trained" \
-        "$recording" -cp "$classpath" $main agent -node "$name" \
+    "$jdk/bin/java" "@$jvm/common.options" $mitigation $collector "$compilation" $thresholds "$libraries" -Xms48m "@$jvm/server-heap.options" \
+        $any_processor -XX:CompileCommandFile="$home/lib/not-trained" "$recording" -cp "$classpath" $main agent -node "$name" \
         -bind "$address" -client "$address" -hcl "ports { http = $first  https = $((first + 1))  dns = $((first + 2))
             grpc = $((first + 3))  grpc_tls = $((first + 4))  server = $rpc  serf_lan = $((first + 6))  serf_wan = $((first + 7)) }" \
         "$@" >"$cache.new/$name.log" 2>&1 </dev/null &
@@ -61,7 +62,7 @@ start_trained() {
 # run_java ARGUMENT...: runs a class with the options of a command.
 run_java() {
     # shellcheck disable=SC2086
-    interruptible "$jdk/bin/java" $flags $serial $command_flags $small_sizes "$libraries" -cp "$classpath" "$@"
+    interruptible "$jdk/bin/java" "@$jvm/common.options" $mitigation $collector "@$jvm/command.options" $sizes "$libraries" -cp "$classpath" "$@"
 }
 
 # use_trained NAME PID PORT [PEER_PORT]: sends typical client traffic to an agent.
@@ -81,8 +82,8 @@ train_commands_alone() {
     forget_settings
     unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
     # shellcheck disable=SC2086
-    run_java dev.praetor.cli.training.StandInAgent "$1" "$jdk/bin/java" $flags $serial $command_flags $small_sizes "$libraries" \
-        $any_processor -XX:AOTCacheOutput="$1/command.aot" -cp "$classpath" dev.praetor.cli.training.CommandTraining
+    run_java dev.praetor.cli.training.StandInAgent "$1" "$jdk/bin/java" "@$jvm/common.options" $mitigation $collector "@$jvm/command.options" \
+        $sizes "$libraries" $any_processor -XX:AOTCacheOutput="$1/command.aot" -cp "$classpath" dev.praetor.cli.training.CommandTraining
 }
 
 # The user's settings are meant for another cluster.

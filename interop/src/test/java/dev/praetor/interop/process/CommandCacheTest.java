@@ -2,7 +2,6 @@ package dev.praetor.interop.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.praetor.interop.agent.Executable;
 import dev.praetor.interop.agent.ExternalProgram;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,13 +47,10 @@ final class CommandCacheTest {
         Path home = directory.resolve("the archive");
         Files.createDirectories(home.resolve("runtime/bin"));
         Files.writeString(home.resolve("runtime/bin/java"), JAVA);
-        Files.writeString(
-                home.resolve("praetor"),
-                Files.readString(Executable.root().resolve("praetor")).replace("/proc/", "$TEST/proc/"));
+        LauncherFiles.install(home, text -> text);
         shell("""
-            mkdir -m 755 user tmp proc && echo 'MemTotal: 4194304 kB' >proc/meminfo && : >trainings
-            cd 'the archive' && mkdir lib cache runtime/lib && chmod +x praetor runtime/bin/java
-            cp "$SOURCES"/* lib
+            mkdir -m 755 user tmp && : >trainings
+            cd 'the archive' && mkdir cache runtime/lib && chmod +x runtime/bin/java
             echo 'JAVA_VERSION="25"' >runtime/release && echo modules >runtime/lib/modules
             echo lib/praetor.jar >lib/classpath && echo '1 2' >lib/checksum && echo jar >lib/praetor.jar
             touch -d 2026-01-01T00:00:00Z lib/praetor.jar
@@ -122,8 +118,6 @@ final class CommandCacheTest {
         Map<String, String> environment = Map.of(
                 "TEST",
                 directory.toString(),
-                "SOURCES",
-                Executable.root() + "/build/distribution/src/main/launcher/lib",
                 "HOME",
                 directory + "/user",
                 "TMPDIR",

@@ -2,7 +2,6 @@ package dev.praetor.interop.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.praetor.interop.agent.Executable;
 import dev.praetor.interop.agent.ExternalProgram;
 import dev.praetor.model.join.JoinToken;
 import java.io.IOException;
@@ -32,12 +31,8 @@ final class LauncherSizingTest {
     /** Lays out an installation whose {@code java} prints its arguments, on a simulated machine with 64 GiB. */
     @BeforeEach
     void install() throws IOException {
-        write(
-                "praetor",
-                Files.readString(Executable.root().resolve("praetor"))
-                        .replace("/proc/", "proc/")
-                        .replace("/sys/fs/cgroup", "cgroup"));
-        write("runtime/bin/java", "#!/bin/sh\necho \"$@\"");
+        LauncherFiles.install(directory, text -> text.replace("/proc/", "proc/").replace("/sys/fs/cgroup", "cgroup"));
+        write("runtime/bin/java", "#!/bin/sh\n" + LauncherFiles.PRINT_ARGUMENTS);
         Files.setPosixFilePermissions(
                 directory.resolve("runtime/bin/java"), PosixFilePermissions.fromString("rwx------"));
         write("runtime/release", "JAVA_VERSION=\"25\"");

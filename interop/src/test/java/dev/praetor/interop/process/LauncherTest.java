@@ -52,18 +52,15 @@ final class LauncherTest {
         Files.createDirectories(home.resolve("runtime/bin"));
         Files.writeString(home.resolve("runtime/release"), "JAVA_VERSION=\"25\"\n");
         Files.writeString(home.resolve("lib/classpath"), "lib/praetor.jar\n");
-        Files.copy(
-                Executable.root().resolve("build/distribution/src/main/launcher/lib/train.sh"),
-                home.resolve("lib/train.sh"));
-        launcher = Files.copy(Executable.root().resolve("praetor"), home.resolve("praetor"))
-                .toString();
+        LauncherFiles.install(home, text -> text);
+        launcher = home.resolve("praetor").toString();
     }
 
     /** JDK 25.0.3 corrupts copied arrays with compact object headers (JDK-8380060). */
     @ParameterizedTest
     @ValueSource(strings = {"version", "agent -server", "agent -dev", "agent"})
     void doesNotEnableCompactObjectHeaders(String arguments) throws IOException {
-        stubJava("echo \"$@\"");
+        stubJava(LauncherFiles.PRINT_ARGUMENTS);
         Files.createDirectory(home.resolve("cache"));
         Files.copy(home.resolve("runtime/release"), home.resolve("cache/jdk"));
         assertThat(shell("\"$0\" " + arguments, launcher).assertSuccess())
@@ -81,10 +78,10 @@ final class LauncherTest {
         "-XX:-UseCompressedOops, false"
     })
     void usesTheCacheOnlyWithCompatibleOptions(String option, boolean compatible) throws IOException {
-        stubJava("echo \"$@\"");
+        stubJava(LauncherFiles.PRINT_ARGUMENTS);
         Files.createDirectory(home.resolve("cache"));
+        Files.writeString(home.resolve("cache/command.aot"), "classes");
         Files.copy(home.resolve("runtime/release"), home.resolve("cache/jdk"));
-        Files.createFile(home.resolve("cache/command.aot"));
         String arguments = shell("PRAETOR_JAVA_OPTIONS=" + option + " \"$0\" version", launcher)
                 .assertSuccess();
         assertThat(arguments).contains(option);
@@ -107,7 +104,7 @@ final class LauncherTest {
 
     @Test
     void passesTheReleaseAndCommandName() throws IOException {
-        stubJava("echo \"$@\"");
+        stubJava(LauncherFiles.PRINT_ARGUMENTS);
         Files.writeString(home.resolve("lib/release"), "1.2.3 0123abcd\n");
         Path link = Files.createSymbolicLink(directory.resolve("consul"), Path.of(launcher));
         assertThat(shell("\"$0\" version", link.toString()).assertSuccess())
@@ -162,7 +159,7 @@ final class LauncherTest {
 
     @Test
     void agentWithoutACacheNamesTheCommandThatCreatesIt() throws IOException {
-        stubJava("echo \"$@\"");
+        stubJava(LauncherFiles.PRINT_ARGUMENTS);
         assertThat(shell("\"$0\" agent", launcher).assertSuccess())
                 .contains("-Dpraetor.cache.remedy=" + home.toRealPath() + "/praetor --make-cache ");
     }
