@@ -6,8 +6,9 @@ import { Frame } from './frame/Frame';
 import { Shortcuts } from './frame/Shortcuts';
 import { pageFor } from './page/pages';
 import { Confirmations } from './part/dialogs';
-import { Notices } from './part/notices';
+import { Notices, notifyError } from './part/notices';
 import { addressOf, navigate, Router, useAddress } from './route/router';
+import { logInToDemo, takeDemoSecret } from './session/demoLogin';
 import { Login } from './session/Login';
 import { OidcCallback } from './session/OidcCallback';
 import { CALLBACK_PATH } from './session/oidc';
@@ -33,9 +34,7 @@ function App() {
     );
 }
 
-const root = document.getElementById('app');
-if (root !== null) {
-    shareSession();
+function start(root: HTMLElement) {
     if (window.location.pathname.slice(new URL(document.baseURI).pathname.length) === '') {
         navigate(addressOf(settings.datacenter, 'overview'), true);
     }
@@ -45,4 +44,17 @@ if (root !== null) {
         </Router>,
         root,
     );
+}
+
+const root = document.getElementById('app');
+if (root !== null) {
+    shareSession();
+    const secret = takeDemoSecret();
+    if (secret === undefined) {
+        start(root);
+    } else {
+        void logInToDemo(secret)
+            .finally(() => start(root))
+            .catch(notifyError);
+    }
 }

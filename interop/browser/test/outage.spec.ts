@@ -34,8 +34,8 @@ test('without a leader, pages show the last known state and then recover', async
 
     leader.setFrozen(true);
     await expect(banner(page)).toContainText('dc1 has no leader');
-    await expect(verdict).toContainText(/Health is unknown without a leader.*Last known state/);
-    // Doctor may have run just before the follower gave up on the leader, and runs again after 30 s.
+    await expect(verdict).toContainText(/There is no leader.*Last known state/);
+    // Doctor may have run just before the follower gave up on the leader, and runs again after 10 s.
     const cause = page.getByRole('list', { name: 'Doctor’s findings' }).getByRole('listitem').first();
     await expect(cause).toContainText('quorum is lost', { timeout: 60_000 });
     await expect(cause).toBeInViewport();

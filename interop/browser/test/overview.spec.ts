@@ -65,17 +65,19 @@ test('the overview gives no all-clear that the token cannot back up', async ({ p
     await register(aclAgent, instance('vault-1', 'vault', 'critical', 'sealed'));
 
     await page.goto(`${aclAgent.url}/ui/dc1/overview`);
-    await expect(title).toHaveText('You cannot see any checks');
+    await expect(title).toHaveText('No instances are visible with your permissions');
     await expect(verdict(page).getByRole('button', { name: 'Log in' })).toBeVisible();
     await checkAppearance(page, 'overview-logged-out');
 
     await open(services);
     await expect(verdict(page).getByRole('button', { name: 'Use another token' })).toBeVisible();
-    await expect(title).toHaveText('You cannot see any checks');
+    await expect(title).toHaveText('No instances are visible with your permissions');
+    await expect(verdict(page).locator('code')).toHaveText(['node_prefix ""', 'operator']);
     await open(nodes);
-    await expect(title).toContainText('your token cannot see all checks');
+    await expect(verdict(page).locator('code')).toHaveText(['service_prefix ""', 'operator']);
+    await expect(title).toHaveText('No instances are visible with your permissions');
     await open(`${services}${nodes}service "vault" { policy = "deny" }`);
-    await expect(title).toContainText('your token cannot see all checks');
+    await expect(verdict(page)).toContainText(/Warning.*All visible checks are passing.*ACLs may hide more/);
     await expect(page.getByRole('img', { name: 'at worst: 0 critical' })).toBeVisible();
     await expect(page.getByText('Includes only the checks that you can read')).toBeVisible();
     await page.getByRole('link', { name: 'Services', exact: true }).click();
@@ -111,4 +113,59 @@ test('a failed request withdraws the all-clear', async ({ page, aclAgent, watch 
     await expect(page.getByRole('alert')).toContainText('No cluster leader');
     await page.unrouteAll();
     await expect(verdict(page)).toContainText('All checks are passing');
+});
+
+test('a server stays on the overview after autopilot has removed it', async ({ page, launch }) => {
+    const configuration = 'gossip_lan { probe_interval = "300ms", probe_timeout = "200ms" }';
+    const first = await launch({ node: 'server-1', flags: ['-server', '-bootstrap', '-ui'], configuration });
+    await first.ready();
+    // A read replica gets no time to restart.
+    const second = await launch({
+        node: 'server-2',
+        flags: ['-server', `-retry-join=${first.lanAddress}`],
+        configuration: `${configuration}\nread_replica = true`,
+    });
+    await page.goto(`${first.url}/ui/dc1/overview`);
+    const servers = page.getByRole('list', { name: 'Servers' });
+    await expect(servers).toContainText(/Passingserver-2read replica/, { timeout: 60_000 });
+
+    await second.kill();
+    await expect(verdict(page).getByRole('status')).toHaveText('Warning1 server is missing', { timeout: 60_000 });
+    await expect(servers).toContainText('Criticalserver-2missing');
+    const cause = page.getByRole('list', { name: 'Doctor’s findings' }).getByRole('listitem').first();
+    await expect(cause).toContainText('force-leave -prune server-2');
+    await expect(cause).toBeInViewport();
+    await checkAppearance(page, 'overview-missing-server');
+
+    await first.put('/v1/agent/force-leave/server-2');
+    await expect(verdict(page)).toContainText('All checks are passing');
+});
+
+test('the link of the demo logs in once, and leaves other tokens alone', async ({ page, aclAgent, watch }) => {
+    watch.expect(/status of 403 .*token\/self/);
+    const create = async (Description: string): Promise<string> =>
+        JSON.parse(await aclAgent.put('/v1/acl/token', { Description, Policies: [{ Name: 'global-management' }] }))
+            .SecretID;
+    const self = (secret: string) => aclAgent.send('GET', '/v1/acl/token/self', undefined, secret);
+    const open = async (secret: string) => {
+        await page.goto('about:blank');
+        await page.goto(`${aclAgent.url}/ui/#demo=${secret}`);
+        await expect(page).toHaveURL(/\/dc1\/overview$/);
+    };
+    const [link, other] = [await create('demo login link'), await create('administrator')];
+    const exposed: string[] = [];
+    page.on('request', (request) => exposed.push(request.url(), request.headers().referer ?? ''));
+
+    await open(other);
+    await expect(page.getByText('The demo’s link works only once')).toBeVisible();
+    await expect(verdict(page)).toContainText('You are not logged in');
+    await self(other);
+
+    for (let visit = 0; visit < 2; visit += 1) {
+        await open(link);
+        await expect(verdict(page)).toHaveText(/^PassingAll checks are passing/);
+        await expect(page.getByRole('list', { name: 'Recent changes' })).toContainText('demo user');
+        await expect(self(link)).rejects.toThrow('ACL not found');
+    }
+    expect(exposed.join()).not.toContain(link);
 });

@@ -46,7 +46,7 @@ export function onOutageChange(listener: () => void): () => void {
 }
 
 /** These endpoints do not depend on the leader. */
-const WITHOUT_LEADER = /^\/v1\/(?:agent\/|status\/|catalog\/datacenters|praetor\/(?:doctor|connect\/proxies))/;
+const WITHOUT_LEADER = /^\/v1\/(?:agent\/|status\/|catalog\/datacenters|praetor\/(?:verdict|connect\/proxies))/;
 /** Only the leader has this data. */
 const LEADER_ONLY = /^\/v1\/(?:peering|operator\/autopilot\/state)/;
 

@@ -85,7 +85,24 @@ const causeColumn = (isRejecting: IsRejecting): Column<ServiceRow> => ({
     },
 });
 
-const HEALTHY_COLUMNS = [...COLUMNS, TAGS];
+/** Names and tags up to this length fit into a narrow column. */
+const SHORT = 16;
+
+/** Gives the cause the room that names and tags do not need. */
+function columnsOf(rows: readonly ServiceRow[], cause: Column<ServiceRow> | undefined): readonly Column<ServiceRow>[] {
+    const tags = rows.some((row) => row.tags.length > 0) ? [TAGS] : [];
+    if (cause === undefined) {
+        return [...COLUMNS, ...tags];
+    }
+    const hasOrigin = (row: ServiceRow) => row.kind || row.peer || row.inOtherRole || row.sources.length;
+    const narrowIf = (isNarrow: boolean) => (column: Column<ServiceRow>, index: number) =>
+        isNarrow && index === 0 ? { ...column, width: 'minmax(0, 1.7fr)' } : column;
+    return [
+        ...COLUMNS.map(narrowIf(rows.every((row) => row.name.length <= SHORT && !hasOrigin(row)))),
+        cause,
+        ...tags.map(narrowIf(rows.every((row) => row.tags.join('    ').length <= SHORT))),
+    ];
+}
 
 function detailOf(service: ServiceRow, isRejecting: boolean): JSX.Element {
     const cause = service.findCause();
@@ -186,7 +203,7 @@ export function Services(): JSX.Element {
                 <List
                     label="Services"
                     rows={shown}
-                    columns={hasFailures ? [...COLUMNS, causeColumn(isRejecting), TAGS] : HEALTHY_COLUMNS}
+                    columns={columnsOf(shown, hasFailures ? causeColumn(isRejecting) : undefined)}
                     heightOnPhone={hasFailures ? 76 : 60}
                     detailOnPhone={(row) => detailOf(row, isRejecting(row))}
                     keyOf={keyOf}

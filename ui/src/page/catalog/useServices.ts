@@ -29,7 +29,7 @@ export const failingChecksPath = (dc: string) =>
     withQuery('/v1/health/state/any', { dc, filter: 'Status != "passing"' });
 
 /** With this many services, the full list is reloaded less often. A list of 5,000 services is 3 MB. */
-const MANY_SERVICES = 1000;
+export const MANY_SERVICES = 1000;
 /** With this many failures, a stream of changes is applied in larger batches. */
 const MANY_FAILURES = 50;
 

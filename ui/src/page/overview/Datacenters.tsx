@@ -4,7 +4,8 @@ import { Status } from '../../part/Status';
 import { Visible } from '../../part/Visible';
 import { Link } from '../../route/router';
 import { causeOfService } from '../../text/checks';
-import type { Report, Verdict } from './verdict';
+import type { Report } from './reports';
+import type { Verdict } from './verdict';
 
 interface DatacentersProps {
     readonly verdicts: ReadonlyMap<string, Verdict>;
@@ -20,7 +21,7 @@ export function Datacenters({ verdicts, reports }: DatacentersProps): JSX.Elemen
             <ul class="overview-list card" aria-label="Datacenters">
                 {[...verdicts].map(([name, { state, title }]) => {
                     const { value, error } = reports.get(name) ?? {};
-                    const check = value?.issues[0]?.check;
+                    const check = value?.issue?.check;
                     const reason =
                         error?.message ??
                         (check && [check.ServiceName, causeOfService(check)].filter(Boolean).join(': '));

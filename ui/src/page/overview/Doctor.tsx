@@ -1,5 +1,4 @@
 import type { JSX } from 'preact';
-import type { Live } from '../../api/live';
 import { Status } from '../../part/Status';
 import { useDatacenter } from '../../route/router';
 import { counted } from '../../text/numbers';
@@ -14,23 +13,39 @@ export interface Finding {
 
 const HEALTHS = { ok: 'passing', warn: 'warning', fail: 'critical' } as const;
 
-/** The findings of `praetor doctor`, worst first. Those that pass are collapsed. */
-export function Doctor({ findings: { value, error } }: { findings: Live<readonly Finding[]> }): JSX.Element | null {
+interface DoctorProps {
+    /** The findings that count for the verdict. */
+    readonly faults: readonly Finding[];
+    readonly others: readonly Finding[];
+}
+
+/** The findings of `praetor doctor`: faults, then advisory warnings. Those that pass are collapsed. */
+export function Doctor({ faults, others }: DoctorProps): JSX.Element | null {
     const dc = useDatacenter();
-    if (value === undefined && error === undefined) {
+    if (faults.length + others.length === 0) {
         return null;
     }
-    const ofLevel = (level: Finding['Level']) => value?.filter((finding) => finding.Level === level) ?? [];
-    const passing = ofLevel('ok');
+    const passing = others.filter(({ Level }) => Level === 'ok');
+    const advisory = others.filter(({ Level }) => Level !== 'ok');
     return (
-        <section class="overview-doctor">
+        <section class={faults.length > 0 ? undefined : 'overview-doctor'}>
             <h2>Doctor’s findings in {dc}</h2>
             <ul class="overview-list card" aria-label="Doctor’s findings">
-                {[...ofLevel('fail'), ...ofLevel('warn')].map((finding) => (
+                {faults.map((finding) => (
                     <li key={finding.ID}>
                         <FindingView finding={finding} />
                     </li>
                 ))}
+                {advisory.length > 0 && (
+                    <li>
+                        <details open={faults.length === 0}>
+                            <summary class="soft">{counted(advisory.length, 'advisory warning')}</summary>
+                            {advisory.map((finding) => (
+                                <FindingView key={finding.ID} finding={finding} />
+                            ))}
+                        </details>
+                    </li>
+                )}
                 {passing.length > 0 && (
                     <li>
                         <details>
@@ -41,7 +56,6 @@ export function Doctor({ findings: { value, error } }: { findings: Live<readonly
                         </details>
                     </li>
                 )}
-                {error && <li class="soft text">Failed to load the findings: {error.message}</li>}
             </ul>
         </section>
     );

@@ -11,12 +11,12 @@ import { Problem } from '../../part/Problem';
 import { useDatacenter } from '../../route/router';
 import { useSession } from '../../session/useSession';
 import { settings } from '../../settings';
-import { useServices } from '../catalog/useServices';
+import { MANY_SERVICES, useServices } from '../catalog/useServices';
 import { Candidates } from '../reports/Candidates';
 import { Rejections } from '../reports/Rejections';
 import { Backups } from './Backups';
 import { Datacenters } from './Datacenters';
-import { Doctor, type Finding } from './Doctor';
+import { Doctor } from './Doctor';
 import { HealthChart } from './HealthChart';
 import { IssueList } from './IssueList';
 import { issuesOf } from './issues';
@@ -24,10 +24,10 @@ import { Peerings } from './Peerings';
 import { RecentChanges } from './RecentChanges';
 import { Zones } from './Zones';
 import './Overview.css';
-import { coverageOf, useAccess, useReports } from './reports';
+import { useAccess, useReports, useVerdict } from './reports';
 import { type Autopilot, Servers } from './Servers';
 import { VerdictCard } from './VerdictCard';
-import { overallVerdict, staleVerdict, verdictOf } from './verdict';
+import { overallVerdict, verdictOf } from './verdict';
 
 /** The start page: a verdict, the causes of all failures, recent history, and the state of servers and other sites. */
 export function Overview(): JSX.Element {
@@ -41,42 +41,31 @@ function Content(): JSX.Element {
     const access = useAccess(dc);
     const readsOperator = access.value?.readsOperator;
     const autopilot = useLive<Autopilot>(readsOperator ? withQuery('/v1/operator/autopilot/state', { dc }) : undefined);
-    // Doctor checks only the agent's datacenter. It also works without a leader, when the permission check fails.
-    const runsDoctor = dc === settings.datacenter && (readsOperator ?? access.error?.isDenied === false);
-    const findings = usePolled<readonly Finding[]>(runsDoctor ? '/v1/praetor/doctor' : undefined, 30);
-    const doctorFailures = findings.value?.filter(({ Level }) => Level === 'fail').length ?? 0;
     const listsPeers = dc === settings.datacenter && access.value?.readsPeerings;
     const peers = usePolled<readonly Peering[]>(listsPeers ? '/v1/peerings' : undefined, 5).value ?? [];
-    const failingPeerings = peers.filter(({ State }) => State === 'FAILING').length;
     const rejections = useRejections(dc);
     const issues = useMemo(() => rows && checks && issuesOf(checks, rows), [rows, checks]);
-    const coverage = access.value && coverageOf(access.value, isFiltered);
-    const unhealthyServers = Object.values(autopilot.value?.Servers ?? {}).filter((server) => !server.Healthy).length;
     const error = readError ?? access.error;
     const hasOutage = useOutage() !== undefined;
     const isStale = hasOutage || error !== undefined;
-    const latest = verdictOf(
-        rows &&
-            issues &&
-            coverage && {
-                coverage,
-                services: rows,
-                issues,
-                unhealthyServers,
-                doctorFailures: hasOutage ? 0 : doctorFailures,
-                failingPeerings,
-                rejectingServices: new Set(rejections.map(({ ServiceName }) => ServiceName)).size,
-            },
-        error,
-    );
-    const local = hasOutage ? staleVerdict(latest) : latest;
+    // The lists show a change first, and then the verdict follows.
+    const polled = `${rejections.length} ${peers.map(({ State }) => State)} ${hasOutage} ${autopilot.value?.Healthy}`;
+    const trigger = useMemo(() => [rows, checks, polled], [rows, checks, polled]);
+    const { value: report, error: verdictError } = useVerdict(dc, trigger, (rows?.length ?? 0) >= MANY_SERVICES);
+    const local = verdictOf(report, error ?? verdictError, hasOutage);
+    const shownError = error ?? (hasOutage ? undefined : verdictError);
+    const backup = report && [...report.Faults, ...report.OtherFindings].find(({ ID }) => ID === 'backup');
+    const doctor = report && <Doctor faults={report.Faults} others={report.OtherFindings} />;
+    const hasFaults = hasOutage || Boolean(report?.Faults.length);
+    const isPartial = isFiltered || !access.value?.readsServices || !access.value.readsNodes || report?.FilteredByACLs;
 
     // The list is sorted by distance and is a new array in every response, so compare its contents.
     const known = useLive<readonly string[]>('/v1/catalog/datacenters').value?.toSorted().join(' ');
     const names = useMemo(() => known?.split(' ').filter((name) => name !== dc && name !== ''), [known, dc]);
     const reports = useReports(names);
     const others =
-        names && new Map(names.map((name) => [name, verdictOf(reports.get(name)?.value, reports.get(name)?.error)]));
+        names &&
+        new Map(names.map((name) => [name, verdictOf(reports.get(name)?.value?.verdict, reports.get(name)?.error)]));
 
     const verdict = overallVerdict(dc, local, others);
     // “0 down” must not stand next to a headline about another datacenter or about missing information.
@@ -84,13 +73,23 @@ function Content(): JSX.Element {
 
     return (
         <Page title="Overview">
-            <VerdictCard verdict={verdict} coverage={coverage} services={showsCounts ? rows : undefined} />
+            <VerdictCard
+                verdict={verdict}
+                access={access.value}
+                isFiltered={report?.FilteredByACLs ?? false}
+                services={showsCounts ? rows : undefined}
+            />
             <div class="overview">
                 <div>
-                    {/* Without a leader, only doctor has current information, and it names the cause. */}
-                    {hasOutage && <Doctor findings={findings} />}
+                    {/* A fault of the cluster comes first, because it may be the cause of the others. */}
+                    {hasFaults && doctor}
                     <section class="overview-issues">
-                        {error && <Problem error={error} />}
+                        {shownError && <Problem error={shownError} />}
+                        {report?.Errors.map((message) => (
+                            <p key={message} class="short text">
+                                Failed to check everything: {message}
+                            </p>
+                        ))}
                         {issues !== undefined && issues.length > 0 && (
                             <>
                                 <h2>
@@ -102,11 +101,11 @@ function Content(): JSX.Element {
                         <Rejections reports={rejections} />
                         <Candidates />
                     </section>
-                    {checks && coverage && coverage !== 'none' && (
-                        <HealthChart checks={checks} isPartial={coverage !== 'all'} />
+                    {checks && access.value?.seesAnyNode && (
+                        <HealthChart checks={checks} isPartial={Boolean(isPartial)} />
                     )}
-                    {coverage && <RecentChanges />}
-                    {!hasOutage && <Doctor findings={findings} />}
+                    {access.value && <RecentChanges />}
+                    {!hasFaults && doctor}
                 </div>
                 <div>
                     {others !== undefined && others.size > 0 && (
@@ -115,13 +114,14 @@ function Content(): JSX.Element {
                     {peers.length > 0 && <Peerings peers={peers} />}
                     <Servers
                         autopilot={autopilot}
+                        missing={report?.MissingServers ?? []}
                         isDenied={readsOperator === false}
                         services={rows}
                         checks={checks}
                         isStale={isStale}
                     />
                     <Zones autopilot={autopilot} />
-                    {readsOperator && <Backups finding={findings.value?.find(({ ID }) => ID === 'backup')} />}
+                    {readsOperator && <Backups finding={backup} />}
                 </div>
             </div>
         </Page>

@@ -34,6 +34,7 @@ interface Zone {
 }
 
 export interface Autopilot {
+    readonly Healthy: boolean;
     readonly FailureTolerance: number;
     readonly Servers: Readonly<Record<string, Server>> | null;
     readonly RedundancyZones?: Readonly<Record<string, Zone>> | null;
@@ -43,6 +44,8 @@ const NON_VOTERS: Readonly<Record<string, string>> = { 'read-replica': 'read rep
 
 interface ServersProps {
     readonly autopilot: Live<Autopilot>;
+    /** The servers that the cluster has lost, which autopilot no longer lists. */
+    readonly missing: readonly string[];
     /** Whether the token may not read autopilot's state. The list then comes from the catalog. */
     readonly isDenied: boolean;
     readonly services: readonly ServiceRow[] | undefined;
@@ -54,6 +57,7 @@ interface ServersProps {
 /** The datacenter's servers, the leader and the failure tolerance. */
 export function Servers({
     autopilot: { value, error },
+    missing,
     isDenied,
     services,
     checks,
@@ -77,6 +81,18 @@ export function Servers({
         <section class="overview-servers">
             <h2>Servers in {dc}</h2>
             <ul class="overview-list card" aria-label="Servers">
+                {missing.map((name) => (
+                    <li key={name}>
+                        <div class="row">
+                            <Status health="critical" bare />
+                            <strong class="overview-name cut">
+                                <Visible text={name} />
+                            </strong>
+                            <span class="short push">missing</span>
+                        </div>
+                        <p class="soft">It is listed until it returns or you remove it.</p>
+                    </li>
+                ))}
                 {servers.map((server) => (
                     <li key={server.ID}>
                         <div class="row">

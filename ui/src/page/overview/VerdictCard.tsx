@@ -1,23 +1,27 @@
-import type { JSX } from 'preact';
+import { Fragment, type JSX } from 'preact';
 import { Status } from '../../part/Status';
 import { Link, useDatacenter } from '../../route/router';
 import { LoginButton } from '../../session/LoginButton';
 import { useSession } from '../../session/useSession';
 import { count } from '../../text/numbers';
 import { isOfKind, type ServiceRow } from '../catalog/serviceRows';
-import type { Coverage, Verdict } from './verdict';
+import type { Access } from './reports';
+import { limitsOf, type Verdict } from './verdict';
 
 interface VerdictCardProps {
     readonly verdict: Verdict;
-    readonly coverage: Coverage | undefined;
+    readonly access: Access | undefined;
+    /** Whether ACLs may have hidden a part of the catalog. */
+    readonly isFiltered: boolean;
     /** The services of the selected datacenter. */
     readonly services: readonly ServiceRow[] | undefined;
 }
 
 /** The headline of the overview, with the service counts and any limits of the token. */
-export function VerdictCard({ verdict, coverage, services = [] }: VerdictCardProps): JSX.Element {
+export function VerdictCard({ verdict, access, isFiltered, services = [] }: VerdictCardProps): JSX.Element {
     const dc = useDatacenter();
     const isLoggedIn = useSession() !== null;
+    const limits = access && limitsOf(access, isFiltered, isLoggedIn);
     const listed = services.filter((row) => isOfKind(row, ''));
     return (
         <section class={`verdict card ${verdict.hasFailed ? 'warning' : verdict.state}`} aria-label="Verdict">
@@ -40,14 +44,17 @@ export function VerdictCard({ verdict, coverage, services = [] }: VerdictCardPro
                     </Link>
                 </div>
             )}
-            {coverage !== undefined && coverage !== 'all' && (
+            {limits && (
                 <div class="verdict-access row">
                     <p>
-                        {isLoggedIn
-                            ? `Your token cannot read everything in ${dc}, so failures may be hidden.`
-                            : 'You are not logged in, so failures may be hidden.'}{' '}
-                        To see all checks, use a token with read access to <code>service_prefix ""</code> and{' '}
-                        <code>node_prefix ""</code>.
+                        {limits.text}
+                        {limits.rules.length > 0 && ' To see everything, use a token with read access to '}
+                        {limits.rules.map((rule, index) => (
+                            <Fragment key={rule}>
+                                <code>{rule}</code>
+                                {['.', ' and '][limits.rules.length - 1 - index] ?? ', '}
+                            </Fragment>
+                        ))}
                     </p>
                     <LoginButton />
                 </div>

@@ -1,11 +1,9 @@
 import { expect, it } from 'vitest';
-import { ApiError } from '../../api/client';
 import type { Check, Health, ServiceSummary } from '../../api/records';
 import { causeOfService } from '../../text/checks';
 import { serviceRows } from '../catalog/serviceRows';
 import { stateOf } from '../catalog/serviceState';
 import { issuesOf } from './issues';
-import { type Coverage, overallVerdict, staleVerdict, verdictOf } from './verdict';
 
 const check = (
     Node: string,
@@ -16,7 +14,7 @@ const check = (
 ) => ({ Node, ServiceName, ServiceID: ServiceName, Status, CheckID, Name: CheckID, Output, Notes: '' }) as Check;
 
 /** Builds the responses of the servers for services with one instance on each of the given nodes. */
-function report(placement: Record<string, readonly string[]>, checks: readonly Check[], coverage: Coverage = 'all') {
+function report(placement: Record<string, readonly string[]>, checks: readonly Check[]) {
     const summary = (Name: string, Nodes: readonly string[]) => {
         const Instances = Nodes.map((Node) => ({
             Node,
@@ -37,7 +35,7 @@ function report(placement: Record<string, readonly string[]>, checks: readonly C
         )
         .filter((each) => each.InstanceCount > 0);
     const services = serviceRows(all, failing, checks);
-    return { coverage, services, issues: issuesOf(checks, services), unhealthyServers: 0 };
+    return { services, issues: issuesOf(checks, services) };
 }
 
 const grouped = (...input: Parameters<typeof report>) =>
@@ -96,7 +94,6 @@ it('counts a database in its other role as a failure only if no instance serves'
         ];
     };
     expect(summary(replica('n2'), replica('n3'))).toEqual(['passing 1/1+2']);
-    expect(verdictOf(report(placement, [replica('n2'), replica('n3')]), undefined).state).toBe('passing');
     const refused = 'critical primary: connection refused (n3:5432)';
     expect(summary(replica('n2'), stopped('n3'))).toEqual(['degraded 1/2+1', refused]);
     expect(summary(replica('n1'), replica('n2'), stopped('n3'))).toEqual(['down 0/3+0', refused]);
@@ -104,13 +101,6 @@ it('counts a database in its other role as a failure only if no instance serves'
         'down 0/3+0',
         'critical No database is a primary',
     ]);
-});
-
-it('presents a verdict without a leader as the past', () => {
-    expect(staleVerdict(verdictOf(report({ a: ['n1'] }, []), undefined))).toMatchObject({
-        state: 'unknown',
-        details: ['Last known state: All checks are passing'],
-    });
 });
 
 it('never suspects the agentless node, which is not a machine', () => {
@@ -138,34 +128,4 @@ it('derives the same state from summaries as from the instances', () => {
         const expected = stateOf([at(Math.max(own1, node1)), at(Math.max(own2, node2))]);
         expect(report({ a: ['n1', 'n2'] }, checks).services[0]?.state, JSON.stringify(checks)).toBe(expected);
     }
-});
-
-it('gives an all-clear only for a current and complete report', () => {
-    const healthy = report({ a: ['n1'] }, []);
-    expect(verdictOf(healthy, undefined).state).toBe('passing');
-    expect(verdictOf(healthy, new ApiError(500, 'No cluster leader')).state).toBe('unknown');
-    expect(verdictOf(undefined, undefined).state).toBe('unknown');
-    expect(verdictOf({ ...healthy, unhealthyServers: 1 }, undefined).title).toBe('1 server is unhealthy');
-    expect(verdictOf(report({}, [check('n1', 'new', 'x')]), undefined).state).toBe('critical');
-    for (const coverage of ['anonymous', 'some', 'none'] as const) {
-        expect(verdictOf({ ...healthy, coverage }, undefined).state).toBe('unknown');
-    }
-});
-
-it('gives no all-clear while doctor reports a failure', () => {
-    expect(verdictOf({ ...report({ a: ['n1'] }, []), doctorFailures: 1 }, undefined)).toMatchObject({
-        state: 'critical',
-        title: '1 doctor check is failing',
-    });
-});
-
-it('leads with the worst datacenter', () => {
-    const passing = verdictOf(report({}, []), undefined);
-    const down = verdictOf(report({ a: ['n1'] }, [check('n1', 'a', 'x')]), undefined);
-    const unknown = verdictOf(undefined, new ApiError(500, 'No path to datacenter'));
-    const title = (other: typeof down) => overallVerdict('dc1', passing, new Map([['dc2', other]])).title;
-    expect(title(passing)).toBe('All checks are passing in 2 datacenters');
-    expect(title(down)).toBe('dc2: 1 service is down');
-    expect(title(unknown)).toBe('dc2: Health is unknown');
-    expect(overallVerdict('dc1', passing, undefined).state).toBe('unknown');
 });

@@ -1,28 +1,31 @@
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect, useMemo, useState } from 'preact/hooks';
 import { read, withQuery } from '../../api/client';
 import { type Live, NOTHING } from '../../api/LiveRead';
 import { poll, withTimeout } from '../../api/poll';
 import type { Check, ServiceSummary } from '../../api/records';
-import { session } from '../../session/token';
+import { useFetchedOrError } from '../../api/useFetched';
 import { settings } from '../../settings';
 import { serviceRows } from '../catalog/serviceRows';
 import { failingChecksPath, failingServicesPath, servicesPath } from '../catalog/useServices';
-import { issuesOf } from './issues';
-import type { Coverage, Report } from './verdict';
+import { type Issue, issuesOf } from './issues';
+import { type VerdictReport, verdictPath } from './verdict';
 
 const POLL_SECONDS = 10;
 const TIMEOUT_SECONDS = 15;
 
 /** The permissions of the current token in one datacenter. */
 export interface Access {
-    readonly coverage: Coverage;
+    readonly readsServices: boolean;
+    readonly readsNodes: boolean;
     readonly readsOperator: boolean;
     readonly readsPeerings: boolean;
+    /** Every check belongs to a node, and is hidden with it. */
+    readonly seesAnyNode: boolean;
 }
 
 async function loadAccess(dc: string, signal: AbortSignal): Promise<Access> {
     if (!settings.aclsEnabled) {
-        return { coverage: 'all', readsOperator: true, readsPeerings: true };
+        return { readsServices: true, readsNodes: true, readsOperator: true, readsPeerings: true, seesAnyNode: true };
     }
     const body = ['service', 'node', 'operator', 'peering'].map((Resource) => ({
         Resource,
@@ -31,20 +34,13 @@ async function loadAccess(dc: string, signal: AbortSignal): Promise<Access> {
     }));
     const path = withQuery('/v1/internal/acl/authorize', { dc });
     const { value } = await read<readonly { Allow: boolean }[]>(path, { method: 'POST', body, signal, isRead: true });
-    const [readsServices, readsNodes, readsOperator = false, readsPeerings = false] = value.map((each) => each.Allow);
-    if (readsServices && readsNodes) {
-        return { coverage: session() === null ? 'anonymous' : 'all', readsOperator, readsPeerings };
-    }
-    // Every check belongs to a node, and is hidden with it.
-    const seesNodes =
+    const [readsServices = false, readsNodes = false, readsOperator = false, readsPeerings = false] = value.map(
+        (each) => each.Allow,
+    );
+    const seesAnyNode =
         readsNodes ||
         (await read<readonly unknown[]>(withQuery('/v1/catalog/nodes', { dc }), { signal })).value.length > 0;
-    return { coverage: seesNodes ? 'some' : 'none', readsOperator, readsPeerings };
-}
-
-/** Rules that deny single names show only in the results, as a header. */
-export function coverageOf({ coverage }: Access, isFiltered: boolean | undefined): Coverage {
-    return isFiltered && coverage !== 'none' ? 'some' : coverage;
+    return { readsServices, readsNodes, readsOperator, readsPeerings, seesAnyNode };
 }
 
 export function useAccess(dc: string): Live<Access> {
@@ -58,17 +54,35 @@ export function useAccess(dc: string): Live<Access> {
     return state;
 }
 
+/** Follows the verdict on the selected datacenter. It is reloaded regularly, and soon after `trigger` changes. */
+export function useVerdict(dc: string, trigger: unknown, isLarge: boolean): Live<VerdictReport> {
+    const [tick, setTick] = useState(0);
+    useEffect(() => {
+        const timer = setInterval(() => setTick((old) => old + 1), POLL_SECONDS * 1000);
+        return () => clearInterval(timer);
+    }, []);
+    const either = useMemo(() => [trigger, tick], [trigger, tick]);
+    return useFetchedOrError<VerdictReport>(verdictPath(dc), either, isLarge ? 5 : 1);
+}
+
+/** The verdict on another datacenter, and its worst cause. */
+export interface Report {
+    readonly verdict: VerdictReport;
+    readonly issue?: Issue | undefined;
+}
+
 async function loadReport(dc: string, signal: AbortSignal): Promise<Report> {
+    const verdict = (await read<VerdictReport>(verdictPath(dc), { signal })).value;
+    if (verdict.Status === 'passing' || verdict.Status === 'unknown') {
+        return { verdict };
+    }
     const checks = await read<readonly Check[]>(failingChecksPath(dc), { signal });
-    const coverage = coverageOf(await loadAccess(dc, signal), checks.isFiltered);
     const failing = await read<readonly ServiceSummary[]>(failingServicesPath(dc), { signal });
     if (checks.value.length === 0 && failing.value.length === 0) {
-        return { coverage, services: [], issues: [], unhealthyServers: 0 };
+        return { verdict };
     }
-
     const all = await read<readonly ServiceSummary[]>(servicesPath(dc), { signal });
-    const services = serviceRows(all.value, failing.value, checks.value);
-    return { coverage, services, issues: issuesOf(checks.value, services), unhealthyServers: 0 };
+    return { verdict, issue: issuesOf(checks.value, serviceRows(all.value, failing.value, checks.value))[0] };
 }
 
 /** Browsers allow six connections per server, and the selected datacenter needs most of them. */

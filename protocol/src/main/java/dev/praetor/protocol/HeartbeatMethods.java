@@ -66,7 +66,7 @@ public final class HeartbeatMethods {
             MemberPageRequestCodec.INSTANCE,
             MemberPageCodec.INSTANCE);
 
-    /** Marks an agent without gossip as left, and returns whether it exists. */
+    /** Marks an agent without gossip as left, or forgets a lost server. Returns whether it exists. */
     public static final Method<ForceLeaveRequest, Boolean> FORCE_LEAVE_AGENT =
             forceLeave("Praetor.ForceLeaveAgent", Routing.write());
 

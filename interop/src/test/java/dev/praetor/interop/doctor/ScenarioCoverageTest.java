@@ -19,6 +19,7 @@ final class ScenarioCoverageTest {
                         ReplicaDoctorTest.class,
                         DiskDoctorTest.class,
                         FederationDoctorTest.class,
+                        VerdictAgreementTest.class,
                         Class.forName("dev.praetor.interop.fault.OldCopyFaultTest"),
                         Class.forName("dev.praetor.interop.migration.DoctorWithConsulTest"))
                 .flatMap(test -> Stream.of(test.getDeclaredMethods()))

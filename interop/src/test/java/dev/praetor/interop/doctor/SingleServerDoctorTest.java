@@ -299,7 +299,7 @@ final class SingleServerDoctorTest {
     }
 
     @Test
-    @Cures(Problem.REGISTRATION_REJECTED)
+    @Cures({Problem.REGISTRATION_REJECTED, Problem.NODE_UPDATE_REJECTED})
     void registration() throws Exception {
         try (Node server = server().configure("acl", """
             acl { enabled = true, default_policy = "deny", tokens { initial_management = "root", agent = "root" } }
@@ -317,9 +317,20 @@ final class SingleServerDoctorTest {
                             .message())
                     .doesNotContain("web");
 
+            assertThat(doctor.run("status").status()).isEqualTo(1);
+
             server.configure("web", "service { id = \"web-1\", name = \"web\", token = \"root\" }");
             doctor.prepare("reload");
             rejected.clears();
+
+            server.configure("meta", "node_meta { rack = \"r1\" }")
+                    .configure("token", "acl { tokens { agent = \"" + NARROW + "\" } }");
+            doctor.prepare("reload");
+            Fix node = doctor.finds(Problem.NODE_UPDATE_REJECTED, "or its token");
+            doctor.run("status").assertSuccess();
+            server.configure("token", "");
+            doctor.prepare("reload");
+            node.clears();
         }
     }
 

@@ -97,10 +97,17 @@ final class DemoTest {
     void failsIfNoHealthCheckStopsTheBadChange() throws Exception {
         try (Demo demo = new Demo(Map.of());
                 HttpClient http = HttpClient.newHttpClient()) {
+            String link = demo.awaitLine("Web UI: .*/ui/#demo=(.*)");
             String address = demo.awaitLine("export CONSUL_HTTP_ADDR=(.*)");
             String token = Files.readString(Path.of(demo.awaitLine("export CONSUL_HTTP_TOKEN_FILE='(.*)'")))
                     .strip();
             demo.awaitLine("(Press Enter)");
+            HttpRequest self = HttpRequest.newBuilder(URI.create("http://" + address + "/v1/acl/token/self"))
+                    .header("X-Consul-Token", link)
+                    .build();
+            assertThat(http.send(self, HttpResponse.BodyHandlers.ofString()).body())
+                    .contains("\"demo login link\"", "global-management");
+            assertThat(demo.output()).doesNotContain(token);
             for (int i = 1; i <= 3; i++) {
                 URI check = URI.create("http://" + address + "/v1/agent/check/deregister/service:shop-" + i);
                 HttpRequest request = HttpRequest.newBuilder(check)

@@ -65,6 +65,7 @@ final class OpenApiTest {
         GET    | praetor/connect/explain?source=web&destination=db |
         GET    | praetor/connect/proxies |
         GET    | praetor/doctor |
+        GET    | praetor/verdict |
         GET    | praetor/explain/access?resource=key&segment=web&access=read |
         POST   | praetor/explain/access | [{"Resource": "key", "Access": "read"}]
         GET    | praetor/explain/health?service=web |

@@ -129,6 +129,9 @@ public record Advice(Situation situation) {
                         : "Repeat this check on a server with the current release of Praetor";
             case VOTERS_DOWN ->
                 "Start " + names + ". If that is impossible, see docs/operate/maintenance/replace-server.md";
+            case SERVER_MISSING ->
+                write("Start each server. If one is gone for good, remove it, as in: praetor force-leave -prune "
+                        + first(subjects));
             case TOO_FEW_SERVERS -> addServers();
             case REPLICA_DIFFERS ->
                 write("Wait for the automatic repair of " + names + "; its log says if none is possible."
@@ -186,7 +189,7 @@ public record Advice(Situation situation) {
             case PEERING_TERMINATED ->
                 write("Peer the clusters again if you still need to, but first run: praetor peering delete -name "
                         + first(subjects));
-            case REGISTRATION_REJECTED ->
+            case REGISTRATION_REJECTED, NODE_UPDATE_REJECTED ->
                 "Correct each definition or its token, and reload or register it again. If the cause is on the"
                         + " servers, remove it, and the agent retries within a minute";
             case PROXY_OUTDATED ->

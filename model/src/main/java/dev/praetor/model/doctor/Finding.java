@@ -69,6 +69,12 @@ public record Finding(
                         .toList();
     }
 
+    /** Returns whether something has failed. A problem that this release does not know counts as a failure. */
+    public boolean isFault() {
+        long advisory = knownProblems().stream().filter(Problem::isAdvisory).count();
+        return severity(level) > 1 || (severity(level) == 1 && problems != null && problems.size() > advisory);
+    }
+
     public static Finding ok(String id, String message) {
         return new Finding(id, "ok", message, "");
     }

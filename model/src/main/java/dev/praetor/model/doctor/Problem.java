@@ -65,6 +65,8 @@ public enum Problem {
     LONG_GC_PAUSE("gc", "warn"),
     /** The voters that do not respond. */
     VOTERS_DOWN("quorum", "warn"),
+    /** The servers. */
+    SERVER_MISSING("quorum", "warn"),
     TOO_FEW_SERVERS("quorum", "warn"),
     VERSIONS_DIFFER("versions", "warn"),
     UPGRADE_UNFINISHED("upgrade", "warn"),
@@ -113,6 +115,7 @@ public enum Problem {
     /** The configuration directory, if this agent is affected. */
     GRPC_CLOSED_TO_PEERS("grpc", "warn"),
     REGISTRATION_REJECTED("registrations", "warn"),
+    NODE_UPDATE_REJECTED("registrations", "warn"),
     /** The proxies' IDs. The same holds for the next one. */
     PROXY_DENIED("proxies", "warn"),
     PROXY_DISCONNECTED("proxies", "warn"),
@@ -153,6 +156,58 @@ public enum Problem {
         return new Observation(check, this, message, subjects);
     }
 
+    /**
+     * Returns whether this warning concerns a risk or a choice of setup, while nothing has failed. Every other problem
+     * also counts for {@code status} and the web UI.
+     */
+    public boolean isAdvisory() {
+        return switch (this) {
+            // Hardening and unused features.
+            case TOO_FEW_SERVERS,
+                    NO_BACKUP,
+                    BACKUP_SERVER_UNREADY,
+                    BACKUP_KEYS_UNLISTED,
+                    TLS_NOT_REQUIRED,
+                    GOSSIP_UNENCRYPTED,
+                    GOSSIP_ENCRYPTION_OPTIONAL,
+                    ACLS_DISABLED,
+                    MESH_DENIES_WITHOUT_ACLS,
+                    JAVA_VULNERABLE,
+                    CLIENT_JVM_OPTIONS,
+                    NO_GRPC_PORT,
+                    GRPC_CLOSED_TO_PEERS,
+                    DNS_WITHOUT_TOKEN,
+                    DNS_MISSES_AGENTLESS,
+                    SETTINGS_DIFFER,
+                    SETTING_OVERRIDDEN,
+                    SETTING_NOT_RESTORED,
+                    INVALID_VALUES -> true;
+            // Work in progress.
+            case VERSIONS_DIFFER,
+                    UPGRADE_UNFINISHED,
+                    CA_ROTATION_UNFINISHED,
+                    SERVERS_NOT_CHECKED,
+                    STANDBY,
+                    CONSUL_SERVERS_IN_USE,
+                    CONSUL_SERVERS_REMAIN -> true;
+            // Early warnings.
+            case STORE_FILLING,
+                    PREFIX_FULL,
+                    HISTORY_DOMINATED,
+                    LONG_GC_PAUSE,
+                    CA_EXPIRING,
+                    CERTIFICATE_EXPIRING,
+                    MESH_ROOT_EXPIRING,
+                    GATEWAY_CERTIFICATE_EXPIRING,
+                    AGENT_TOKEN_EXPIRING -> true;
+            // The leader registers the node anyway, so many agents run without an agent token.
+            case NODE_UPDATE_REJECTED -> true;
+            // The built-in proxy never connects.
+            case PROXY_DISCONNECTED -> true;
+            default -> false;
+        };
+    }
+
     boolean meansNoLeader() {
         return check.equals("leader") && level.equals("fail");
     }
@@ -190,7 +245,7 @@ public enum Problem {
                         || cause == REPLICATION_STOPPED
                         || cause == HEARTBEATS_FAILING
                         || cause == HEARTBEAT_TOKEN_REJECTED;
-            case REGISTRATION_REJECTED -> cause == STORE_FULL || cause == AGENT_TOKEN_REJECTED;
+            case REGISTRATION_REJECTED, NODE_UPDATE_REJECTED -> cause == STORE_FULL || cause == AGENT_TOKEN_REJECTED;
             case CA_EXPIRING -> cause == CA_ROTATION_UNFINISHED;
             // Only a leader that is in charge saves snapshots, and a restarted server sees no reports without one.
             case BACKUP_OVERDUE, NO_BACKUP ->

@@ -11,16 +11,20 @@ import dev.praetor.consensus.Leadership;
 import dev.praetor.consensus.Member;
 import dev.praetor.consensus.Submission;
 import dev.praetor.gossip.MemberStatus;
+import dev.praetor.model.catalog.Node;
 import dev.praetor.model.feature.Feature;
 import dev.praetor.model.operator.AutopilotConfig;
 import dev.praetor.model.operator.AutopilotSetConfigRequest;
 import dev.praetor.model.operator.RaftCluster;
+import dev.praetor.model.operator.SystemMetadataRequest;
 import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.leader.LeaderTask;
 import dev.praetor.server.leader.LeaderWrites;
 import dev.praetor.server.leader.SafeSteps;
+import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.feature.UsedFeatures;
+import dev.praetor.state.join.JoinTables;
 import dev.praetor.state.modules.MessageType;
 import dev.praetor.state.operator.AutopilotTable;
 import java.time.Duration;
@@ -243,7 +247,33 @@ public final class Autopilot implements LeaderTask, AutoCloseable {
             assess();
             if (leading) {
                 adjustVoters();
+                forgetReturnedServers();
             }
+        }
+    }
+
+    private void forgetReturnedServers() {
+        overview.servers().values().stream()
+                .map(AutopilotOverview.Server::known)
+                .filter(server -> server.status() == MemberStatus.ALIVE
+                        && LostServerMarks.contains(consensus.snapshot(), server.name()))
+                .forEach(server -> writeMark(LostServerMarks.remove(server.name())));
+    }
+
+    /** A server that has left is not lost, and an enrolled one is remembered until it is revoked. */
+    private void rememberIfLost(KnownServer server) {
+        Node node = CatalogReads.nodeById(consensus.snapshot(), server.id());
+        String name = node == null ? server.name() : node.node();
+        if (server.status() != MemberStatus.LEFT
+                && !name.isEmpty()
+                && JoinTables.node(consensus.snapshot(), name) == null) {
+            writeMark(LostServerMarks.add(name));
+        }
+    }
+
+    private void writeMark(SystemMetadataRequest request) {
+        if (!paused) {
+            writes.write(term, MessageType.SYSTEM_METADATA, request, LOG, "failed to update the lost servers", _ -> {});
         }
     }
 
@@ -336,6 +366,7 @@ public final class Autopilot implements LeaderTask, AutoCloseable {
                 .log("Attempting removal of failed server node");
         // Gossip stops reconnecting to a member that has left, so that must wait for the check too.
         Runnable markLeft = () -> {
+            rememberIfLost(server);
             if (server.status() == MemberStatus.FAILED) {
                 failedServers.remove(server.name());
             }

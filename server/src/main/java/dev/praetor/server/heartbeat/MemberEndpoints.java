@@ -16,10 +16,12 @@ import dev.praetor.model.request.QueryMetaCodec;
 import dev.praetor.protocol.HeartbeatMethods;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.auth.Permissions;
+import dev.praetor.server.autopilot.LostServerMarks;
 import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.members.AllMembers;
 import dev.praetor.server.module.ModuleRegistry;
 import dev.praetor.server.module.ServerContext;
+import dev.praetor.state.modules.MessageType;
 import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -78,6 +80,13 @@ record MemberEndpoints(ServerContext context) {
 
     private Reply<Boolean> forceLeaveAgent(ForceLeaveRequest request) {
         HeartbeatAgent row = context.members().row(request.node());
-        return row == null ? Reply.of(false) : context.members().forceLeave(row.name(), request.prune());
+        if (row != null) {
+            return context.members().forceLeave(row.name(), request.prune());
+        }
+        return LostServerMarks.contains(context.consensus().snapshot(), request.node())
+                ? context.proposals()
+                        .propose(MessageType.SYSTEM_METADATA, LostServerMarks.remove(request.node()), "")
+                        .map(_ -> true)
+                : Reply.of(false);
     }
 }

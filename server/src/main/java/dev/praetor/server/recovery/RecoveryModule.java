@@ -30,7 +30,7 @@ import dev.praetor.server.clustersettings.BackupRecipients;
 import dev.praetor.server.clustersettings.SettingsModule;
 import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.join.ClusterCaReport;
-import dev.praetor.server.join.DepartedServerCheck;
+import dev.praetor.server.join.MissingServers;
 import dev.praetor.server.journal.JournalService;
 import dev.praetor.server.module.ModuleRegistry;
 import dev.praetor.server.module.ServerContext;
@@ -331,19 +331,9 @@ public final class RecoveryModule implements ServerModule {
         }
         MigrationCheck.of(context.consensus().snapshot(), context.pools().lan().members())
                 .ifPresent(findings::add);
-        // Without a leader, this server may be the one that is cut off.
-        if (!context.consensus().leadership().leaderId().isEmpty()) {
-            List<String> raftPeers = context.consensus().members().stream()
-                    .map(peer -> context.nodeNames().apply(peer.id()))
-                    .toList();
-            DepartedServerCheck.of(
-                            context.consensus().snapshot(),
-                            context.pools().lan().members(),
-                            raftPeers)
-                    .ifPresent(findings::add);
-            if (isUpgradeUnfinished(context)) {
-                findings.add(Problem.UPGRADE_UNFINISHED.observed(missingUntilFinished(context)));
-            }
+        findings.addAll(MissingServers.of(context).findings());
+        if (!context.consensus().leadership().leaderId().isEmpty() && isUpgradeUnfinished(context)) {
+            findings.add(Problem.UPGRADE_UNFINISHED.observed(missingUntilFinished(context)));
         }
         return findings;
     }

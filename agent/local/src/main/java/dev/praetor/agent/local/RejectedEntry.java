@@ -8,6 +8,9 @@ package dev.praetor.agent.local;
  */
 public record RejectedEntry(String description, String serviceName, String reason) {
 
+    /** The description of the node itself. */
+    public static final String NODE = "the node";
+
     /** Returns the entry and the reason on one line. */
     public String summary() {
         return description + " (" + reason.strip().replaceAll("\\s+", " ") + ")";

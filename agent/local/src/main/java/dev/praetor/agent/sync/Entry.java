@@ -2,6 +2,7 @@ package dev.praetor.agent.sync;
 
 import dev.praetor.agent.local.LocalChange;
 import dev.praetor.agent.local.LocalCheck;
+import dev.praetor.agent.local.RejectedEntry;
 import java.util.Locale;
 
 /** Names the node, a service or a check: the unit that succeeds or fails on its own. */
@@ -40,6 +41,6 @@ record Entry(Kind kind, String id) {
 
     @Override
     public String toString() {
-        return kind == Kind.NODE ? "the node" : kind.name().toLowerCase(Locale.ROOT) + " " + id;
+        return kind == Kind.NODE ? RejectedEntry.NODE : kind.name().toLowerCase(Locale.ROOT) + " " + id;
     }
 }

@@ -74,10 +74,12 @@ public record DoctorEndpoint(
     public void register(Routes routes, Api api, AclGuard guard) {
         routes.get("/v1/praetor/doctor", "Check the local datacenter for problems")
                 .returns(Finding[].class)
-                .handler(request -> handle(request, api, guard));
+                .handler(request -> findings(request, api, guard)
+                        .map(findings -> Response.json(JsonLists.encode(findings, FindingCodec.INSTANCE))));
+        new VerdictEndpoint(api, timers, config, request -> findings(request, api, guard)).register(routes);
     }
 
-    private Reply<Response> handle(Request request, Api api, AclGuard guard) {
+    private Reply<List<Finding>> findings(Request request, Api api, AclGuard guard) {
         CommonParameters common = api.parameters();
         String datacenter = common.datacenter(request);
         if (!datacenter.isEmpty() && !datacenter.equals(api.datacenter())) {
@@ -104,8 +106,7 @@ public record DoctorEndpoint(
                 .then(servers -> dns.then(found -> peerings.map(more -> concat(found, more)))
                         .then(found -> ownTokens.map(more -> concat(found, more)))
                         .then(found -> services.map(more -> concat(found, more)))
-                        .then(found -> Reply.by(Thread::startVirtualThread, () -> diagnose(servers, found))))
-                .map(findings -> Response.json(JsonLists.encode(findings, FindingCodec.INSTANCE)));
+                        .then(found -> Reply.by(Thread::startVirtualThread, () -> diagnose(servers, found))));
     }
 
     private Reply<List<Observation>> checkServices(Permissions granted) {

@@ -27,7 +27,10 @@ final class RegistrationCheck {
         if (parts.size() < rejected.size()) {
             parts.add(rejected.size() - parts.size() + " not shown");
         }
-        return List.of(Problem.REGISTRATION_REJECTED.observed(
+        boolean isOnlyNode =
+                rejected.stream().allMatch(each -> each.description().equals(RejectedEntry.NODE));
+        Problem problem = isOnlyNode ? Problem.NODE_UPDATE_REJECTED : Problem.REGISTRATION_REJECTED;
+        return List.of(problem.observed(
                 "The catalog does not accept these entries of this agent: " + String.join(", ", parts)));
     }
 }

@@ -30,7 +30,7 @@ final class DemoCluster {
         history { exclude_prefixes = ["orders/"] }
         """;
 
-    /** Lets the web UI open without a login, and DNS find services. */
+    /** Lets DNS find services, and other browsers look around without a login. */
     private static final String VISITOR_RULES = """
         key_prefix "" { policy = "read" }
         node_prefix "" { policy = "read" }
@@ -190,6 +190,14 @@ final class DemoCluster {
             throws IOException, ClientException, InterruptedException {
         workspace.write(user + ".token", api.putToken("", user, "editor"));
         return show(command + " -token-file=" + user + ".token " + arguments);
+    }
+
+    /**
+     * Returns a link that opens the web UI logged in. Its token works once, because the UI recognizes the description,
+     * and replaces the token with a copy.
+     */
+    String createLoginLink() throws ClientException {
+        return "http://" + address() + "/ui/#demo=" + api.putToken("", "demo login link", "global-management");
     }
 
     /** Returns the client agent's API. */

@@ -28,14 +28,14 @@ record Tour(Workspace workspace, DemoPorts ports, Timers timers, Narrator narrat
         }
     }
 
-    private void welcome(DemoCluster cluster, Duration startup) {
+    private void welcome(DemoCluster cluster, Duration startup) throws ClientException {
         narrator.heading("\nReady in " + Narrator.format(startup) + ".");
         narrator.say("""
             Three servers and a client agent are running, with three instances of a shop.
             Customers keep sending requests. Each looks up a healthy instance, calls it and
             writes a key, without any retry.
 
-              Web UI:  http://%1$s/ui/
+              Web UI:  %5$s
               CLI:     export CONSUL_HTTP_ADDR=%1$s
                        export CONSUL_HTTP_TOKEN_FILE=%2$s
                        %3$s status
@@ -44,7 +44,8 @@ record Tour(Workspace workspace, DemoPorts ports, Timers timers, Narrator narrat
                         cluster.address(),
                         Narrator.quote(cluster.tokenFile().toString()),
                         Narrator.quote(System.getProperty("praetor.launcher", "praetor")),
-                        workspace.path("")));
+                        workspace.path(""),
+                        cluster.createLoginLink()));
     }
 
     private boolean take(List<Step> steps) throws IOException, ClientException, InterruptedException {

@@ -5,6 +5,8 @@ import dev.praetor.cli.client.Target;
 import dev.praetor.cli.command.history.Change;
 import dev.praetor.cli.format.Fields;
 import dev.praetor.model.history.HistoryRequest;
+import dev.praetor.model.verdict.FailingCheck;
+import dev.praetor.model.verdict.HealthState;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,10 +29,10 @@ record Explanation(String since, String before, String fix, String drainedBy) {
     }
 
     /** Sends requests for each check. They select the instance, because a service may have thousands of failures. */
-    static Map<Check, Explanation> read(Reads reads, List<Check> checks) {
-        Map<Check, Reads.Pending> pending = new LinkedHashMap<>();
-        Map<Check, Reads.Pending> drains = new HashMap<>();
-        for (Check check : checks) {
+    static Map<FailingCheck, Explanation> read(Reads reads, List<FailingCheck> checks) {
+        Map<FailingCheck, Reads.Pending> pending = new LinkedHashMap<>();
+        Map<FailingCheck, Reads.Pending> drains = new HashMap<>();
+        for (FailingCheck check : checks) {
             if (check.node().isEmpty() || pending.containsKey(check)) {
                 continue;
             }
@@ -39,7 +41,7 @@ record Explanation(String since, String before, String fix, String drainedBy) {
                     reads.start(new Target("/v1/praetor/explain/health")
                             .with("node", check.node())
                             .withIfSet("id", check.serviceId())));
-            if (check.state() == State.MAINTENANCE) {
+            if (check.state() == HealthState.MAINTENANCE) {
                 drains.put(
                         check,
                         reads.start(new Target("/v1/praetor/history")
@@ -48,7 +50,7 @@ record Explanation(String since, String before, String fix, String drainedBy) {
                                 .with("name", check.service())));
             }
         }
-        Map<Check, Explanation> explanations = new HashMap<>();
+        Map<FailingCheck, Explanation> explanations = new HashMap<>();
         pending.forEach((check, request) -> {
             for (Map<String, @Nullable Object> found : Fields.objects(
                     Fields.object(reads.optional("failure times", request)).get("Checks"))) {
@@ -68,11 +70,11 @@ record Explanation(String since, String before, String fix, String drainedBy) {
     }
 
     /** Matches the index, because the latest drain in history may be another one, for example after a restore. */
-    private static String authorOf(Check drain, Reads.Pending history) {
+    private static String authorOf(FailingCheck drain, Reads.Pending history) {
         try {
             return history.get().objects().stream()
                     .filter(record -> Fields.text(record, "ID").equals(drain.id())
-                            && Fields.number(record, "Index").equals(Fields.number(drain.fields(), "CreateIndex")))
+                            && Fields.number(record, "Index").equals(drain.createIndex()))
                     .findFirst()
                     .map(record -> new Change(record).authorName())
                     .orElse("");

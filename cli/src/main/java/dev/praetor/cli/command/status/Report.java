@@ -1,6 +1,16 @@
 package dev.praetor.cli.command.status;
 
 import dev.praetor.cli.client.AclFiltering;
+import dev.praetor.cli.format.Fields;
+import dev.praetor.model.doctor.Finding;
+import dev.praetor.model.verdict.CatalogHealth;
+import dev.praetor.model.verdict.Evidence;
+import dev.praetor.model.verdict.Evidence.Coverage;
+import dev.praetor.model.verdict.FailingCheck;
+import dev.praetor.model.verdict.Failure;
+import dev.praetor.model.verdict.HealthState;
+import dev.praetor.model.verdict.ServiceHealth;
+import dev.praetor.model.verdict.Verdict;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -20,34 +30,55 @@ record Report(
         Coverage coverage,
         AclFiltering filtering,
         CatalogHealth health,
-        Map<Check, Explanation> explanations,
+        Map<FailingCheck, Explanation> explanations,
         List<Map<String, @Nullable Object>> rejections,
         Changes changes,
         List<String> warnings) {
-
-    enum Coverage {
-        ALL,
-        SOME,
-        NONE
-    }
 
     /**
      * The state of the servers.
      *
      * @param leader its address; empty if there is none, and null if no server said
      * @param failureTolerance null if autopilot's state could not be read
-     * @param findings the checks of {@code doctor} that fail
+     * @param findings the checks of {@code doctor} that found a fault
+     * @param isComplete whether every request succeeded, or was denied or unsupported
+     * @param isFiltered whether ACLs hid a server
      */
     record Cluster(
             @Nullable String leader,
             @Nullable Integer failureTolerance,
             List<Server> servers,
-            List<Map<String, @Nullable Object>> findings) {}
+            long failingPeerings,
+            List<Finding> findings,
+            boolean isComplete,
+            boolean isFiltered) {
+
+        static Cluster ofLeader(@Nullable String leader) {
+            return new Cluster(leader, null, List.of(), 0, List.of(), true, false);
+        }
+    }
+
+    Verdict verdict() {
+        Evidence evidence = new Evidence(
+                cluster.leader(),
+                coverage == Coverage.ALL && !cluster.isComplete() ? Coverage.SOME : coverage,
+                filtering != AclFiltering.NONE || cluster.isFiltered(),
+                health,
+                cluster.servers().stream().filter(Server::isUnhealthy).count(),
+                cluster.servers().stream().filter(Server::isMissing).count(),
+                cluster.failingPeerings(),
+                rejections.stream()
+                        .map(each -> Fields.text(each, "ServiceName"))
+                        .distinct()
+                        .count(),
+                cluster.findings());
+        return service.isEmpty() ? Verdict.ofDatacenter(evidence) : Verdict.ofService(service, evidence);
+    }
 
     /** Returns the selected service, or else all that are not passing. */
     List<ServiceHealth> services() {
         return health.services().stream()
-                .filter(each -> !service.isEmpty() || each.state() != State.PASSING)
+                .filter(each -> !service.isEmpty() || each.state() != HealthState.PASSING)
                 .toList();
     }
 
@@ -65,15 +96,15 @@ record Report(
     /** Says why an instance or node is not passing, with at most {@code maxOutput} characters of each check's output. */
     String reason(Failure failure, int maxOutput) {
         String author = explanation(failure).drainedBy();
-        Check underlying = failure.underlying();
-        return failure.cause().reason(maxOutput)
+        FailingCheck underlying = failure.underlying();
+        return Causes.of(failure.cause(), maxOutput)
                 + (author.isEmpty() ? "" : " (drained by " + author + ")")
-                + (underlying == null ? "" : "; still failing: " + underlying.reason(maxOutput));
+                + (underlying == null ? "" : "; still failing: " + Causes.of(underlying, maxOutput));
     }
 
     /** Ending maintenance mode is no fix while another check fails. */
     String fix(Failure failure) {
-        Check check = Objects.requireNonNullElse(failure.underlying(), failure.cause());
+        FailingCheck check = Objects.requireNonNullElse(failure.underlying(), failure.cause());
         return explanations.getOrDefault(check, Explanation.NONE).fix();
     }
 }

@@ -1,10 +1,17 @@
 package dev.praetor.cli.command.status;
 
+import dev.praetor.base.json.JsonTree;
 import dev.praetor.cli.client.AclFiltering;
 import dev.praetor.cli.command.history.Change;
+import dev.praetor.cli.format.Fields;
+import dev.praetor.model.doctor.Finding;
+import dev.praetor.model.doctor.FindingCodec;
+import dev.praetor.model.verdict.Failure;
+import dev.praetor.model.verdict.ServiceHealth;
+import dev.praetor.model.verdict.Verdict;
+import dev.praetor.model.wire.JsonWriter;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -20,14 +27,16 @@ record ReportJson(Report report, long limit) {
 
     Map<String, @Nullable Object> tree(Verdict verdict) {
         Map<String, @Nullable Object> json = new LinkedHashMap<>();
-        json.put("Status", verdict.level().name().toLowerCase(Locale.ROOT));
+        json.put("Status", verdict.level().text());
         json.put("Summary", verdict.summary());
         json.put("Leader", report.cluster().leader());
         json.put("FailureTolerance", report.cluster().failureTolerance());
         json.put(
                 "Servers",
                 report.cluster().servers().stream().map(ReportJson::server).toList());
-        json.put("Findings", report.cluster().findings());
+        json.put(
+                "Findings",
+                report.cluster().findings().stream().map(ReportJson::finding).toList());
         putList(json, "Services", report.services(), this::service);
         putList(json, "Instances", report.instances(), this::failure);
         putList(json, "Nodes", report.health().nodes(), this::failure);
@@ -48,6 +57,10 @@ record ReportJson(Report report, long limit) {
     private <T> void putList(Map<String, @Nullable Object> json, String name, List<T> items, Function<T, Object> form) {
         json.put(name, items.stream().limit(limit).map(form).toList());
         json.put("More" + name, Math.max(0, items.size() - limit));
+    }
+
+    private static Map<String, @Nullable Object> finding(Finding finding) {
+        return Fields.object(JsonTree.parse(JsonWriter.encode(finding, FindingCodec.INSTANCE)));
     }
 
     private static Map<String, @Nullable Object> server(Server server) {

@@ -5,6 +5,11 @@ import dev.praetor.cli.client.AgentResponse;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.format.Fields;
+import dev.praetor.model.verdict.CatalogHealth;
+import dev.praetor.model.verdict.Evidence.Coverage;
+import dev.praetor.model.verdict.FailingCheck;
+import dev.praetor.model.verdict.Failure;
+import dev.praetor.model.verdict.HealthState;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +49,7 @@ record ReportReader(Reads reads, String service) {
             return withoutCatalog(e, servers);
         }
         CatalogHealth health = CatalogHealth.EMPTY;
-        Report.Coverage coverage = Report.Coverage.ALL;
+        Coverage coverage = Coverage.ALL;
         // If ACLs hide a service, the request for its proxies is denied.
         if (isOverview || !found.isEmpty()) {
             List<Map<String, @Nullable Object>> more = List.of();
@@ -54,20 +59,17 @@ record ReportReader(Reads reads, String service) {
                 filtering = response.isFilteredByAcls() ? AclFiltering.CERTAIN : filtering;
             } catch (ClientException e) {
                 reads.miss(isOverview ? "checks" : "sidecars", e);
-                coverage = Report.Coverage.SOME;
+                coverage = Coverage.SOME;
             }
-            health = isOverview
-                    ? CatalogHealth.ofDatacenter(found, Check.failing(more))
-                    : CatalogHealth.ofService(service, found, more);
+            health = isOverview ? CatalogJson.ofDatacenter(found, more) : CatalogJson.ofService(service, found, more);
         }
         List<Failure> failures = worstFailures(health);
-        Map<Check, Explanation> explanations = Explanation.read(
+        Map<FailingCheck, Explanation> explanations = Explanation.read(
                 reads, failures.stream().flatMap(Failure::checks).toList());
         Changes changes = changesAround(failures, explanations);
         List<Map<String, @Nullable Object>> rejections = rejections(reports);
-        Report.Cluster cluster = servers == null
-                ? new Report.Cluster(ClusterReader.address(reads, leader), null, List.of(), List.of())
-                : servers.finish();
+        Report.Cluster cluster =
+                servers == null ? Report.Cluster.ofLeader(ClusterReader.address(reads, leader)) : servers.finish();
         return new Report(
                 service, cluster, coverage, filtering, health, explanations, rejections, changes, reads.warnings());
     }
@@ -84,7 +86,7 @@ record ReportReader(Reads reads, String service) {
         return new Report(
                 service,
                 cluster,
-                Report.Coverage.NONE,
+                Coverage.NONE,
                 AclFiltering.NONE,
                 CatalogHealth.EMPTY,
                 Map.of(),
@@ -104,12 +106,12 @@ record ReportReader(Reads reads, String service) {
      * Reads the changes around one of the worst failures. In the overview, that is the newest, because an old one is
      * rarely the incident. Among one service's instances, it is the first.
      */
-    private Changes changesAround(List<Failure> failures, Map<Check, Explanation> explanations) {
+    private Changes changesAround(List<Failure> failures, Map<FailingCheck, Explanation> explanations) {
         Function<Failure, String> time = failure ->
                 explanations.getOrDefault(failure.cause(), Explanation.NONE).firstSeen();
         Comparator<Failure> oldestFirst = Comparator.comparing(time);
         return failures.stream()
-                .filter(failure -> failure.state() != State.MAINTENANCE
+                .filter(failure -> failure.state() != HealthState.MAINTENANCE
                         && !time.apply(failure).isEmpty())
                 .min(Comparator.comparing(Failure::state)
                         .thenComparing(service.isEmpty() ? oldestFirst.reversed() : oldestFirst))

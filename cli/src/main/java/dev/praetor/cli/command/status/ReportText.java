@@ -3,12 +3,14 @@ package dev.praetor.cli.command.status;
 import dev.praetor.cli.format.Fields;
 import dev.praetor.cli.format.Table;
 import dev.praetor.cli.terminal.EscapingStream;
+import dev.praetor.model.doctor.Finding;
+import dev.praetor.model.verdict.Failure;
+import dev.praetor.model.verdict.ServiceHealth;
+import dev.praetor.model.verdict.Verdict;
 import java.io.PrintStream;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Prints a report for people. Names and check output come from other users, so each is cut to one line, and is escaped
@@ -26,9 +28,9 @@ record ReportText(Report report, long limit, PrintStream out) {
         out.println(line(verdict.summary()));
         if (!report.cluster().findings().isEmpty()) {
             out.println();
-            for (Map<String, @Nullable Object> finding : report.cluster().findings()) {
-                out.println(line(Fields.text(finding, "ID") + ": " + Fields.text(finding, "Message")));
-                printFix(Fields.text(finding, "Fix"));
+            for (Finding finding : report.cluster().findings()) {
+                out.println(line(finding.id() + ": " + finding.message()));
+                printFix(finding.fix());
             }
         }
         if (report.service().isEmpty()) {

@@ -5,13 +5,14 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A server of the datacenter.
  *
  * @param name empty if the token may not read it
- * @param health autopilot's judgment, or else the gossip status or {@code unknown}
+ * @param health autopilot's judgment, or else the gossip status, {@code missing} or {@code unknown}
  * @param since when its health last changed, or empty
  */
 record Server(String name, String address, String role, String health, String since) {
@@ -61,6 +62,19 @@ record Server(String name, String address, String role, String health, String si
 
     private static Server of(String name, String address, String leader, String health) {
         return new Server(name, address, address.equals(leader) ? "leader" : "", health, "");
+    }
+
+    /** Adds the servers that the cluster has lost, in place of what gossip still knows of them. */
+    static List<Server> withMissing(List<Server> known, List<String> missing) {
+        return Stream.concat(
+                        known.stream().filter(server -> missing.stream().noneMatch(server.name()::equalsIgnoreCase)),
+                        missing.stream().map(name -> new Server(name, "", "", "missing", "")))
+                .sorted(BY_NAME)
+                .toList();
+    }
+
+    boolean isMissing() {
+        return health.equals("missing");
     }
 
     boolean isUnhealthy() {

@@ -13,6 +13,7 @@ import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.FindingReport;
 import dev.praetor.cli.terminal.Terminal;
+import dev.praetor.model.verdict.Verdict;
 import java.time.Duration;
 import java.util.List;
 
@@ -61,7 +62,7 @@ public final class StatusCommand implements Command {
     }
 
     private int print(Report report, Terminal terminal) {
-        Verdict verdict = Verdict.of(report);
+        Verdict verdict = report.verdict();
         long rows = limit.get() == 0 ? Long.MAX_VALUE : limit.get();
         if (!format.printJson(new ReportJson(report, rows).tree(verdict), terminal)) {
             new ReportText(report, rows, terminal.out()).print(verdict);
@@ -69,7 +70,11 @@ public final class StatusCommand implements Command {
         terminal.out().flush();
         report.filtering().report(AclFiltering.Listing.INSTANCES, terminal);
         report.warnings().forEach(warning -> terminal.error().println(ReportText.line("Warning: " + warning)));
-        return verdict.level().exitCode;
+        return switch (verdict.level()) {
+            case PASSING -> 0;
+            case WARNING -> 1;
+            case CRITICAL, UNKNOWN -> FindingReport.FAILED;
+        };
     }
 
     private int fail(Terminal terminal, String message) {
@@ -94,9 +99,10 @@ public final class StatusCommand implements Command {
                   $ praetor status
                   $ praetor status web
 
-              Exits with 2 if a service is down or health is unknown, as without a leader.
-              Exits with 1 after any other failure or warning, or if ACLs may hide one.
-              Otherwise it exits with 0, even if some instances are in maintenance.\
+              Exits with 2 if a service is down, a doctor check fails, or health is unknown,
+              as without a leader. Exits with 1 after any other failure, such as a missing
+              server, or if ACLs may hide one. Otherwise it exits with 0, even if some
+              instances are in maintenance.\
             """);
     }
 }

@@ -1,5 +1,6 @@
 /**
- * The {@code status} command: the web UI's overview in a terminal, with the same rules for a service's state.
+ * The {@code status} command: the web UI's overview in a terminal, with the same {@link dev.praetor.model.verdict
+ * verdict}.
  *
  * <p>It runs during incidents, so any request may fail or hang. Requests therefore run in parallel, each with a
  * timeout, and allow stale results. A part that cannot be read becomes a warning, and the rest is still printed. The

@@ -60,11 +60,18 @@ final class StatusCommandTest {
         check(node, service, service + "-check", status, output);
     }
 
+    /** Returns the summary that the web UI shows. */
+    private String agentsVerdict(String token) {
+        byte[] json = agent.get("/v1/praetor/verdict?token=" + token).getBytes(StandardCharsets.UTF_8);
+        return String.join(". ", Fields.strings(Fields.object(JsonTree.parse(json)), "Summary")) + ".";
+    }
+
     private void assertVerdicts(int code, String overview, String web) {
         Run all = status("root");
         Run one = status("root", "web");
         assertThat(all.out()).startsWith(overview + "\n");
         assertThat(one.out()).startsWith(web + "\n");
+        assertThat(agentsVerdict("root")).isEqualTo(overview);
         assertThat(all.error() + one.error()).isEmpty();
         assertThat(List.of(
                         all.code(), one.code(), status("root", "-format=json").code()))
@@ -203,6 +210,7 @@ final class StatusCommandTest {
         Run anonymous = status("");
         assertThat(anonymous.code()).isEqualTo(2);
         assertThat(anonymous.out()).startsWith("No instances are visible").contains(" leader ");
+        assertThat(agentsVerdict("")).isEqualTo("No instances are visible with your permissions.");
         assertThat(anonymous.error()).contains("no ACL token was given", "operator:read");
         assertThat(status("wrong").error()).contains("ACL not found");
 
@@ -217,6 +225,7 @@ final class StatusCommandTest {
         assertThat(partial.out())
                 .startsWith("All visible checks are passing. ACLs may hide more.\n")
                 .doesNotContain("billing");
+        assertThat(agentsVerdict(narrow)).isEqualTo("All visible checks are passing. ACLs may hide more.");
         assertThat(partial.error())
                 .contains("ACLs hide some service instances", "all changes")
                 .doesNotContain(narrow);

@@ -66,9 +66,9 @@ final class StatusOutageTest {
                 .startsWith("3000 services are down. 3000 nodes are failing.\n")
                 .contains("... and 2990 more.")
                 .hasSizeLessThan(5_000);
-        assertThat(agent.requests()).hasSize(29);
+        assertThat(agent.requests()).hasSize(31);
         assertThat(agent.run("status", "-timeout=1m", "-limit=0").out()).contains("\ns999 ");
-        assertThat(agent.requests()).hasSize(2 * 29);
+        assertThat(agent.requests()).hasSize(2 * 31);
         assertThat(agent.run("status", "-timeout=1m", "-format=json").out())
                 .contains("\"MoreServices\": 2990")
                 .hasSizeLessThan(25_000);
@@ -85,6 +85,25 @@ final class StatusOutageTest {
         assertThat(agent.requests())
                 .filteredOn(request -> !request.contains("autopilot"))
                 .allMatch(request -> request.contains("stale="));
+    }
+
+    @Test
+    void learnsOfALostServerFromAnEarlierReleasesDoctor() {
+        agent.respond("GET /v1/praetor/doctor", """
+            [{"ID": "certificates", "Level": "warn", "Message": "not revoked: s3", "Problems": ["server-not-revoked"]},
+             {"ID": "backup", "Level": "warn", "Message": "No snapshots", "Problems": ["no-backup"]}]\
+            """);
+        CommandResult result = status();
+        assertThat(result.code()).isEqualTo(1);
+        assertThat(result.out()).contains("certificates: not revoked: s3").doesNotContain("No snapshots");
+    }
+
+    @Test
+    void doesNotPassIfTheServersCouldNotBeChecked() {
+        agent.respond("GET /v1/praetor/doctor", 500, "timeout");
+        CommandResult result = status();
+        assertThat(result.code()).isEqualTo(1);
+        assertThat(result.out()).startsWith("All visible checks are passing. Some checks could not be read.\n");
     }
 
     @Test

@@ -1,6 +1,8 @@
 package dev.praetor.server.endpoint.praetor;
 
 import dev.praetor.base.reply.Reply;
+import dev.praetor.model.acl.rule.Access;
+import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.ServicePolicy;
@@ -29,10 +31,15 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Explains why a service or node is unhealthy: which checks fail, since when, and how to fix them. */
 public record ExplainHealth(
-        String datacenter, Watches watches, CheckHistory history, Function<HealthCheck, String> probingServer)
+        String datacenter,
+        Watches watches,
+        CheckHistory history,
+        Function<HealthCheck, String> probingServer,
+        Supplier<List<String>> missingServers)
         implements ServiceMethod<ExplainHealthRequest, IndexedHealthExplanation> {
 
     @Override
@@ -52,9 +59,15 @@ public record ExplainHealth(
                 .filter(check -> !check.isPassing())
                 .map(check -> explainCheck(check, state))
                 .toList();
+        List<String> missing = request.service().equalsIgnoreCase("consul") ? missingServers.get() : List.of();
+        List<String> visible = missing.stream()
+                .filter(node -> permissions.allows(Resource.SERVICE, Access.READ, "consul")
+                        && permissions.allows(Resource.NODE, Access.READ, node))
+                .toList();
+        boolean hidden = checks.hidden() || visible.size() < missing.size();
         return Responses.unshared(new IndexedHealthExplanation(
-                new HealthExplanation(explained, checks.isProtected()),
-                watches.metaSource().meta(state.index()).filteredByAcls(checks.hidden() && permissions.hasToken())));
+                new HealthExplanation(explained, checks.isProtected(), visible),
+                watches.metaSource().meta(state.index()).filteredByAcls(hidden && permissions.hasToken())));
     }
 
     private static Checks nodeChecks(ExplainHealthRequest request, Permissions permissions, StateSnapshot state) {

@@ -8,6 +8,7 @@ import dev.praetor.protocol.PraetorMethods;
 import dev.praetor.protocol.auth.AclSettings;
 import dev.praetor.server.endpoint.agentless.AgentlessModule;
 import dev.praetor.server.history.CheckHistory;
+import dev.praetor.server.join.MissingServers;
 import dev.praetor.server.module.CommitListeners;
 import dev.praetor.server.module.ModuleRegistry;
 import dev.praetor.server.module.ServerContext;
@@ -70,7 +71,12 @@ public final class PraetorModule implements ServerModule {
         registry.method(PraetorMethods.SEARCH, new PraetorSearch(watches, acl.keyList()));
         registry.method(
                 PraetorMethods.EXPLAIN_HEALTH,
-                new ExplainHealth(context.datacenter(), watches, history, probingServer));
+                new ExplainHealth(
+                        context.datacenter(),
+                        watches,
+                        history,
+                        probingServer,
+                        () -> MissingServers.of(context).names()));
         registry.method(
                 PraetorMethods.EXPLAIN_LISTING,
                 new ExplainListing(watches, context.members(), context.clock(), agentless));

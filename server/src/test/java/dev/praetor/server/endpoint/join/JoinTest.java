@@ -49,7 +49,7 @@ import dev.praetor.server.TestServer;
 import dev.praetor.server.auth.NodeTokens;
 import dev.praetor.server.auth.StateTokenResolver;
 import dev.praetor.server.join.ClusterCaReport;
-import dev.praetor.server.join.DepartedServerCheck;
+import dev.praetor.server.join.MissingServers;
 import dev.praetor.server.join.NodeCertificates;
 import dev.praetor.server.join.NodeClaim;
 import dev.praetor.server.join.Revocations;
@@ -485,8 +485,11 @@ class JoinTest {
     }
 
     private Optional<String> departedServers(String... raftPeers) {
-        return DepartedServerCheck.of(
+        return MissingServers.of(
                         state(), cluster.gossip.pools(TestServer.NODE).lan().members(), List.of(raftPeers))
+                .findings()
+                .stream()
+                .findFirst()
                 .map(Observation::message);
     }
 

@@ -114,7 +114,9 @@ public record RemoteMembers(Router router, Timers timers, Executor executor) {
         Reply<Boolean> inPool = NoGossipTag.isSet(lan.self())
                 ? call(HeartbeatMethods.FORCE_LEAVE_IN_POOL, request, caller)
                 : local.inBothPools(request.node(), request.prune());
-        if (isServer || !exist(lan.self(), lan.members())) {
+        // The leader may still remember a server that autopilot has marked as left, or that gossip has forgotten.
+        boolean mayBeLostServer = lan.membersNamed(request.node()).stream().allMatch(RemoteMembers::isServer);
+        if (isServer || !(mayBeLostServer || exist(lan.self(), lan.members()))) {
             return inPool;
         }
         // A converted agent has an entry of each kind. But a gossiping member's removal must not depend on a leader.

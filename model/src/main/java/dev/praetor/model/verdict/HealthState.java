@@ -1,9 +1,9 @@
-package dev.praetor.cli.command.status;
+package dev.praetor.model.verdict;
 
 import java.util.Locale;
 
 /** The health of a check, an instance, a node or a service, most urgent first. */
-enum State {
+public enum HealthState {
     /** A service without a passing or warning instance. */
     DOWN,
     /** A service with critical instances, and others that serve. */
@@ -15,7 +15,7 @@ enum State {
     OTHER_ROLE,
     PASSING;
 
-    String text() {
+    public String text() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

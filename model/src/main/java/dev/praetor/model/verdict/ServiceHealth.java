@@ -1,4 +1,4 @@
-package dev.praetor.cli.command.status;
+package dev.praetor.model.verdict;
 
 import java.util.Comparator;
 import java.util.List;
@@ -9,7 +9,7 @@ import java.util.List;
  * @param peer the peer that the service is imported from, or empty
  * @param failures the instances that are not passing, worst first
  */
-record ServiceHealth(String name, String peer, State state, int passing, List<Failure> failures) {
+public record ServiceHealth(String name, String peer, HealthState state, int passing, List<Failure> failures) {
 
     static final Comparator<ServiceHealth> WORST_FIRST = Comparator.comparing(ServiceHealth::state)
             .thenComparingDouble(service -> (double) service.passing() / service.instances())
@@ -17,19 +17,21 @@ record ServiceHealth(String name, String peer, State state, int passing, List<Fa
 
     static ServiceHealth of(String name, String peer, int instances, List<Failure> notPassing) {
         int passing = Math.max(0, instances - notPassing.size());
-        boolean serves = passing > 0 || notPassing.stream().anyMatch(failure -> failure.state() == State.WARNING);
+        boolean serves = passing > 0 || notPassing.stream().anyMatch(failure -> failure.state() == HealthState.WARNING);
         List<Failure> failures = notPassing.stream()
-                .filter(failure -> !serves || failure.state() != State.OTHER_ROLE)
+                .filter(failure -> !serves || failure.state() != HealthState.OTHER_ROLE)
                 .sorted(Failure.WORST_FIRST)
                 .toList();
         if (!serves) {
-            return new ServiceHealth(name, peer, State.DOWN, passing, failures);
+            return new ServiceHealth(name, peer, HealthState.DOWN, passing, failures);
         }
-        State worst = failures.isEmpty() ? State.PASSING : failures.getFirst().state();
-        return new ServiceHealth(name, peer, worst == State.CRITICAL ? State.DEGRADED : worst, passing, failures);
+        HealthState worst =
+                failures.isEmpty() ? HealthState.PASSING : failures.getFirst().state();
+        return new ServiceHealth(
+                name, peer, worst == HealthState.CRITICAL ? HealthState.DEGRADED : worst, passing, failures);
     }
 
-    int instances() {
+    public int instances() {
         return passing + failures.size();
     }
 }

@@ -1,4 +1,4 @@
-package dev.praetor.cli.command.status;
+package dev.praetor.model.verdict;
 
 import java.util.Comparator;
 import java.util.List;
@@ -12,30 +12,33 @@ import org.jspecify.annotations.Nullable;
  * @param id the instance's ID; empty for a node
  * @param underlying in maintenance, the check that would otherwise be the cause
  */
-record Failure(
-        String node, String id, Check cause, @Nullable Check underlying) {
+public record Failure(
+        String node,
+        String id,
+        FailingCheck cause,
+        @Nullable FailingCheck underlying) {
 
     static final Comparator<Failure> WORST_FIRST =
             Comparator.comparing(Failure::state).thenComparing(Failure::node).thenComparing(Failure::id);
 
-    static Optional<Failure> of(String node, String id, List<Check> failing) {
-        Check other = failing.stream()
-                .filter(check -> check.state() == State.CRITICAL || check.state() == State.WARNING)
+    static Optional<Failure> of(String node, String id, List<FailingCheck> failing) {
+        FailingCheck other = failing.stream()
+                .filter(check -> check.state() == HealthState.CRITICAL || check.state() == HealthState.WARNING)
                 // A sidecar's alias check only mirrors the maintenance mode.
                 .filter(check -> !check.isAlias() || check.serviceId().equals(id))
-                .min(Check.BEST_CAUSE_FIRST)
+                .min(FailingCheck.BEST_CAUSE_FIRST)
                 .orElse(null);
         return failing.stream()
-                .min(Check.BEST_CAUSE_FIRST)
-                .map(cause -> new Failure(node, id, cause, cause.state() == State.MAINTENANCE ? other : null));
+                .min(FailingCheck.BEST_CAUSE_FIRST)
+                .map(cause -> new Failure(node, id, cause, cause.state() == HealthState.MAINTENANCE ? other : null));
     }
 
     /** Returns the cause, and any check that would otherwise be the cause. */
-    Stream<Check> checks() {
+    public Stream<FailingCheck> checks() {
         return underlying == null ? Stream.of(cause) : Stream.of(cause, underlying);
     }
 
-    State state() {
+    public HealthState state() {
         return cause.state();
     }
 }

@@ -1,0 +1,45 @@
+package dev.praetor.agent.doctor;
+
+import static dev.praetor.agent.http.Endpoint.DATACENTER;
+
+import dev.praetor.agent.config.RuntimeConfig;
+import dev.praetor.agent.config.key.AclKeys;
+import dev.praetor.agent.http.Api;
+import dev.praetor.agent.http.Request;
+import dev.praetor.agent.http.Response;
+import dev.praetor.agent.http.Routes;
+import dev.praetor.base.reply.Reply;
+import dev.praetor.base.time.Timers;
+import dev.praetor.model.doctor.Finding;
+import dev.praetor.model.verdict.VerdictReport;
+import dev.praetor.model.verdict.VerdictReportCodec;
+import dev.praetor.model.wire.JsonWriter;
+import java.util.List;
+import java.util.function.Function;
+
+/** {@code GET /v1/praetor/verdict}: the verdict of {@code status}, for clients that have no rules of their own. */
+record VerdictEndpoint(Api api, Timers timers, RuntimeConfig config, Function<Request, Reply<List<Finding>>> doctor) {
+
+    void register(Routes routes) {
+        routes.get("/v1/praetor/verdict", "Sum up the health of a datacenter")
+                .query(DATACENTER)
+                .returns(VerdictReport.class)
+                .handler(this::handle);
+    }
+
+    private Reply<Response> handle(Request request) {
+        String datacenter = api.parameters().datacenter(request);
+        String token = api.parameters().token(request);
+        // The servers do not tell an anonymous caller whether they hid anything.
+        boolean mayBeFiltered = (token.isEmpty() || token.equals("anonymous"))
+                && config.get(AclKeys.ENABLED)
+                && config.get(AclKeys.DEFAULT_POLICY).equals("deny");
+        Reply<List<Finding>> findings =
+                datacenter.equals(api.datacenter()) ? doctor.apply(request) : Reply.of(List.of());
+        EvidenceReader reader =
+                new EvidenceReader(api.router(), timers, api.parameters().caller(request), datacenter, token);
+        return Reply.by(Thread::startVirtualThread, () -> reader.read(findings, mayBeFiltered))
+                .then(report -> report)
+                .map(report -> Response.json(JsonWriter.encode(report, VerdictReportCodec.INSTANCE)));
+    }
+}

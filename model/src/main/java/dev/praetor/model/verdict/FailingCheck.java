@@ -1,0 +1,73 @@
+package dev.praetor.model.verdict;
+
+import dev.praetor.model.catalog.HealthCheck;
+import dev.praetor.model.catalog.OtherRole;
+import java.util.Comparator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A health check. Those of a service summary have only an ID and a state.
+ *
+ * @param serviceId empty for a node's check
+ * @param createIndex in decimal, which identifies the check's record in history
+ */
+public record FailingCheck(
+        String node,
+        String id,
+        String serviceId,
+        String service,
+        String type,
+        HealthState state,
+        String output,
+        String notes,
+        String createIndex) {
+
+    /** Maintenance explains every other failure, and an unreachable agent runs no checks. */
+    static final Comparator<FailingCheck> BEST_CAUSE_FIRST = Comparator.comparingInt(check -> switch (check.state()) {
+        case MAINTENANCE -> 0;
+        case CRITICAL -> check.id().equals(HealthCheck.SERF_HEALTH) ? 1 : 2;
+        case OTHER_ROLE -> 3;
+        default -> 4;
+    });
+
+    /** Returns the checks that are not passing. */
+    public static List<FailingCheck> failing(@Nullable List<HealthCheck> checks) {
+        return checks == null
+                ? List.of()
+                : checks.stream()
+                        .filter(check -> !check.isPassing())
+                        .map(check -> new FailingCheck(
+                                check.node(),
+                                check.checkId(),
+                                check.serviceId(),
+                                check.serviceName(),
+                                check.type(),
+                                stateOf(check.checkId(), check.status(), OtherRole.isReportedBy(check.output())),
+                                check.output(),
+                                check.notes(),
+                                Long.toUnsignedString(check.raftIndex().createIndex())))
+                        .toList();
+    }
+
+    public static HealthState stateOf(String id, String status, boolean isInOtherRole) {
+        if (status.equals(HealthCheck.PASSING)) {
+            return HealthState.PASSING;
+        }
+        if (status.equals(HealthCheck.MAINTENANCE) || HealthCheck.isMaintenance(id)) {
+            return HealthState.MAINTENANCE;
+        }
+        if (status.equals(HealthCheck.WARNING)) {
+            return HealthState.WARNING;
+        }
+        return isInOtherRole ? HealthState.OTHER_ROLE : HealthState.CRITICAL;
+    }
+
+    boolean isAlias() {
+        return type.equals("alias");
+    }
+
+    public String subject() {
+        return serviceId.isEmpty() ? "node " + node : service;
+    }
+}

@@ -1,0 +1,181 @@
+package dev.praetor.model.verdict;
+
+import dev.praetor.model.doctor.Finding;
+import dev.praetor.model.doctor.Problem;
+import dev.praetor.model.verdict.Evidence.Coverage;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Sums up the health of a datacenter or service. Pure.
+ *
+ * @param sentences at least one, the most urgent first, without final periods
+ */
+public record Verdict(Level level, List<String> sentences) {
+
+    public enum Level {
+        PASSING,
+        WARNING,
+        CRITICAL,
+        UNKNOWN;
+
+        public String text() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    public static Verdict ofDatacenter(Evidence evidence) {
+        return qualified(evidence, () -> ofAllVisible(evidence));
+    }
+
+    /** The evidence covers only this service. */
+    public static Verdict ofService(String name, Evidence evidence) {
+        return qualified(evidence, () -> ofVisibleService(name, evidence));
+    }
+
+    public String summary() {
+        return String.join(". ", sentences) + ".";
+    }
+
+    /** Without a leader, checks cannot report, so the catalog describes only the past. */
+    private static Verdict qualified(Evidence evidence, Supplier<Verdict> visible) {
+        Verdict known = withCaveats(evidence, visible);
+        if (hasLeader(evidence)) {
+            return known;
+        }
+        String cause = evidence.leader() == null ? "The leader is unknown" : "There is no leader";
+        List<String> sentences = new ArrayList<>(known.sentences());
+        if (known.level() == Level.UNKNOWN) {
+            sentences.addFirst(cause);
+        } else {
+            sentences.set(0, "Last known state: " + sentences.getFirst());
+            sentences.addFirst(cause + ", so health may be out of date");
+        }
+        return new Verdict(Level.UNKNOWN, sentences);
+    }
+
+    private static boolean hasLeader(Evidence evidence) {
+        String leader = evidence.leader();
+        return leader != null && !leader.isEmpty();
+    }
+
+    private static Verdict withCaveats(Evidence evidence, Supplier<Verdict> judge) {
+        if (evidence.coverage() == Coverage.NONE) {
+            return new Verdict(Level.UNKNOWN, List.of("The catalog cannot be read"));
+        }
+        if (evidence.isFiltered() && evidence.catalog().equals(CatalogHealth.EMPTY)) {
+            return new Verdict(Level.UNKNOWN, List.of("No instances are visible with your permissions"));
+        }
+        Verdict visible = judge.get();
+        List<String> sentences = new ArrayList<>(visible.sentences());
+        if (evidence.isFiltered()) {
+            sentences.add("ACLs may hide more");
+        }
+        if (evidence.coverage() == Coverage.SOME) {
+            sentences.add("Some checks could not be read");
+        }
+        return new Verdict(
+                isPartial(evidence) && visible.level() == Level.PASSING ? Level.WARNING : visible.level(), sentences);
+    }
+
+    private static boolean isPartial(Evidence evidence) {
+        return evidence.isFiltered() || evidence.coverage() != Coverage.ALL;
+    }
+
+    private static Verdict ofVisibleService(String name, Evidence evidence) {
+        if (evidence.catalog().services().isEmpty()) {
+            return new Verdict(Level.CRITICAL, List.of(name + " has no instances"));
+        }
+        ServiceHealth service = evidence.catalog().services().getFirst();
+        boolean rejects = evidence.rejectingServices() > 0;
+        Level level = switch (service.state()) {
+            case DOWN -> Level.CRITICAL;
+            case PASSING, MAINTENANCE -> rejects ? Level.WARNING : Level.PASSING;
+            default -> Level.WARNING;
+        };
+        String state = service.name() + " is " + describe(service.state()) + ": " + service.passing() + " of "
+                + service.instances() + " instances pass";
+        return new Verdict(level, rejects ? List.of(state, "It rejects a configuration change") : List.of(state));
+    }
+
+    private static Verdict ofAllVisible(Evidence evidence) {
+        CatalogHealth catalog = evidence.catalog();
+        List<String> sentences = new ArrayList<>();
+        addServices(sentences, catalog, HealthState.DOWN);
+        addFindings(sentences, evidence, true);
+        add(sentences, evidence.failingPeerings(), "peering", "failing");
+        boolean isCritical = !sentences.isEmpty();
+
+        add(sentences, evidence.missingServers(), "server", "missing");
+        add(sentences, evidence.unhealthyServers(), "server", "unhealthy");
+        addServices(sentences, catalog, HealthState.DEGRADED);
+        add(sentences, nodes(catalog, HealthState.CRITICAL), "node", "failing");
+        add(sentences, evidence.rejectingServices(), "service", "rejecting a configuration change");
+        addFindings(sentences, evidence, false);
+        addServices(sentences, catalog, HealthState.WARNING);
+        add(sentences, nodes(catalog, HealthState.WARNING), "node", describe(HealthState.WARNING));
+        Level level = sentences.isEmpty() ? Level.PASSING : Level.WARNING;
+
+        // Maintenance is intentional.
+        add(sentences, nodes(catalog, HealthState.MAINTENANCE), "node", "in maintenance");
+        addServices(sentences, catalog, HealthState.MAINTENANCE);
+        if (sentences.isEmpty()) {
+            sentences.add(isPartial(evidence) ? "All visible checks are passing" : "All checks are passing");
+        }
+        return new Verdict(isCritical ? Level.CRITICAL : level, sentences);
+    }
+
+    /** During an outage, the findings describe the present, so they are no part of the last known state. */
+    private static void addFindings(List<String> sentences, Evidence evidence, boolean failed) {
+        List<String> checks = (hasLeader(evidence) ? evidence.findings().stream() : Stream.<Finding>empty())
+                .filter(finding -> finding.isFault() && (Finding.severity(finding.level()) > 1) == failed)
+                .filter(finding -> !isRepetition(finding, evidence))
+                .map(Finding::id)
+                .toList();
+        String condition = failed ? "failing" : describe(HealthState.WARNING);
+        add(sentences, checks.size(), "doctor check", condition + " (" + String.join(", ", checks) + ")");
+    }
+
+    /** Whether other sentences already name all that a finding reports. */
+    private static boolean isRepetition(Finding finding, Evidence evidence) {
+        List<Problem> faults = finding.knownProblems().stream()
+                .filter(problem -> !problem.isAdvisory())
+                .toList();
+        return !faults.isEmpty()
+                && faults.stream().allMatch(problem -> switch (problem) {
+                    case VOTERS_DOWN -> evidence.unhealthyServers() > 0;
+                    case SERVER_MISSING, SERVER_NOT_REVOKED -> evidence.missingServers() > 0;
+                    case PEERING_FAILING -> evidence.failingPeerings() > 0;
+                    case CONFIG_REJECTED -> evidence.rejectingServices() > 0;
+                    default -> false;
+                });
+    }
+
+    private static long nodes(CatalogHealth catalog, HealthState state) {
+        return catalog.nodes().stream().filter(node -> node.state() == state).count();
+    }
+
+    private static void addServices(List<String> sentences, CatalogHealth catalog, HealthState state) {
+        long count = catalog.services().stream()
+                .filter(service -> service.state() == state)
+                .count();
+        add(sentences, count, "service", describe(state));
+    }
+
+    private static void add(List<String> sentences, long count, String noun, String condition) {
+        if (count > 0) {
+            sentences.add(count + " " + noun + (count == 1 ? " is " : "s are ") + condition);
+        }
+    }
+
+    private static String describe(HealthState state) {
+        return switch (state) {
+            case WARNING -> "reporting warnings";
+            case MAINTENANCE -> "partly in maintenance";
+            default -> state.text();
+        };
+    }
+}
