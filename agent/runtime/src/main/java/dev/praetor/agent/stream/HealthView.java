@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -29,6 +30,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The instances of a service as a server streams them, shared by all readers with the same token. When a stream ends,
@@ -44,6 +47,8 @@ import org.jspecify.annotations.Nullable;
  * <p>This class exceeds 500 lines because one lock must cover the stream, the instances and the waiting readers.
  */
 final class HealthView {
+
+    private static final Logger LOG = LoggerFactory.getLogger("agent.client");
 
     /** This many streams in a row may end before their snapshot is complete. */
     private static final int MAX_ATTEMPTS = 3;
@@ -67,13 +72,13 @@ final class HealthView {
     @GuardedBy("this")
     private final Set<HealthReader> readers = new LinkedHashSet<>();
 
-    @GuardedBy("this")
-    private @Nullable KnownInstances state;
+    /** Written only by {@link #enter}. */
+    private volatile State state = new Loading(null);
 
     @GuardedBy("this")
     private @Nullable Stream current;
 
-    /** The index of the last state, even if that has been dropped. */
+    /** The index of the last instances, even if they have been dropped. */
     @GuardedBy("this")
     private @Unsigned long shown;
 
@@ -88,16 +93,7 @@ final class HealthView {
     @GuardedBy("this")
     private int attempts;
 
-    @GuardedBy("this")
-    private boolean served;
-
-    @GuardedBy("this")
-    private boolean offline;
-
-    @GuardedBy("this")
-    private @Nullable Status end;
-
-    /** The streams that hold instances: that of the state, and a newer one whose snapshot is incomplete. */
+    /** The streams that hold instances: that of the known ones, and a newer one whose snapshot is incomplete. */
     @GuardedBy("this")
     private final Set<Stream> holders = new HashSet<>();
 
@@ -122,14 +118,44 @@ final class HealthView {
     @GuardedBy("this")
     private long unawaitedEvents;
 
-    private volatile @Nullable Live live;
+    /** The package's design note explains the states. */
+    sealed interface State {
+
+        /** Returns the instances that readers get, if there are any. */
+        default @Nullable KnownInstances known() {
+            return null;
+        }
+
+        /** Returns whether the servers were unreachable, and no stream has been published since. */
+        default boolean offline() {
+            return this instanceof Offline;
+        }
+    }
+
+    /** @param known the instances of an earlier stream, unless a server has reset that stream */
+    private record Loading(@Nullable KnownInstances known) implements State {}
+
+    private record Behind(@Nullable KnownInstances known, boolean offline) implements State {}
 
     /**
-     * The state of a stream that is open.
-     *
      * @param snapshot counts the snapshots of the view
+     * @param from {@code null} if the stream does not report its server
      */
-    record Live(KnownInstances state, int snapshot, ServerStreams.Origin origin) {}
+    record Live(KnownInstances state, int snapshot, ServerStreams.@Nullable Origin from) implements State {
+
+        @Override
+        public KnownInstances known() {
+            return state;
+        }
+
+        ServerStreams.Origin origin() {
+            return Objects.requireNonNull(from);
+        }
+    }
+
+    private record Offline(@Nullable KnownInstances known) implements State {}
+
+    private record Ended(Status status) implements State {}
 
     /** The dependencies shared by all views of an agent. */
     record Context(
@@ -165,7 +191,7 @@ final class HealthView {
     void begin() {
         Stream stream = new Stream();
         synchronized (this) {
-            if (end != null) {
+            if (state instanceof Ended) {
                 return;
             }
             current = stream;
@@ -186,10 +212,6 @@ final class HealthView {
         private final MaterializedInstances materialized = new MaterializedInstances(context.instances());
         private final LoadQueue.Load load = new LoadQueue.Load(key.datacenter(), this::open);
         private boolean hasSnapshot;
-
-        /** Whether the snapshot is complete but has not reached the floor. Written under the view's lock. */
-        private volatile boolean behind;
-
         private volatile ClientConnection.@Nullable CallHandle call;
         private volatile ServerStreams.@Nullable Origin origin;
 
@@ -211,6 +233,13 @@ final class HealthView {
             context.loads().finish(load);
         }
 
+        /** Returns whether this is the current stream, and its complete snapshot has not reached the floor. */
+        private boolean isBehind() {
+            synchronized (HealthView.this) {
+                return state instanceof Behind && equals(current);
+            }
+        }
+
         @Override
         public void opened(ServerStreams.Origin from) {
             origin = from;
@@ -219,7 +248,7 @@ final class HealthView {
         @Override
         public void message(byte[] message) {
             long before = context.memory().reserved();
-            boolean wasLoaded = hasSnapshot || behind;
+            boolean wasLoaded = hasSnapshot || isBehind();
             KnownInstances next;
             try {
                 next = apply(message);
@@ -235,10 +264,9 @@ final class HealthView {
             } else if (next != null) {
                 onState.accept(next);
                 publish(next, !hasSnapshot, origin);
-            } else if (hasSnapshot) {
-                live = null;
             }
             hasSnapshot = next != null;
+            boolean behind = !hasSnapshot && isBehind();
             if (!wasLoaded && (hasSnapshot || behind)) {
                 context.loads().finish(load);
                 if (behind) {
@@ -249,7 +277,7 @@ final class HealthView {
             }
         }
 
-        /** Returns the new state, or {@code null} if the snapshot is incomplete or behind. */
+        /** Returns the new instances, or {@code null} if the snapshot is incomplete or behind. */
         private @Nullable KnownInstances apply(byte[] event) {
             synchronized (HealthView.this) {
                 if (!equals(current)) {
@@ -257,12 +285,18 @@ final class HealthView {
                 }
                 holders.add(this);
                 if (!materialized.apply(event)) {
+                    if (state instanceof Live) {
+                        awaitSnapshot(state.known(), "the server is sending a new snapshot");
+                    }
                     return null;
                 }
                 attempts = 0;
-                behind = !hasSnapshot && Long.compareUnsigned(materialized.index(), floor) < 0;
-                if (behind) {
+                if (!hasSnapshot && Long.compareUnsigned(materialized.index(), floor) < 0) {
+                    enter(new Behind(state.known(), state.offline()), "the snapshot is older than the last one");
                     return null;
+                }
+                if (state instanceof Behind) {
+                    awaitSnapshot(state.known(), "the stream has caught up");
                 }
                 release(other -> !equals(other));
                 InstanceSet instances = new InstanceSet(materialized.instances(), materialized.threshold());
@@ -273,14 +307,14 @@ final class HealthView {
         private void leaderResponded(Outcome<Long> outcome) {
             Runnable next;
             synchronized (HealthView.this) {
-                if (!behind || !equals(current)) {
+                if (!isBehind()) {
                     return;
                 }
                 if (lowerFloor(outcome)) {
                     next = this::replaceIfBehind;
                 } else if (outcome instanceof Outcome.Failure<Long>(Throwable cause)
                         && StreamEnds.isTokenDenied(RpcStatuses.of(cause))) {
-                    next = HealthView.this::close;
+                    next = () -> close("the leader has denied the token");
                 } else {
                     Duration delay = BACKOFF.jitteredBelow(++behindStreams, context.random());
                     next = () -> context.timers().schedule(delay, this::replaceIfBehind);
@@ -292,10 +326,11 @@ final class HealthView {
         /** Waiting for events is not enough, because the server sends none for the changes that ACLs hide. */
         private void replaceIfBehind() {
             synchronized (HealthView.this) {
-                if (!behind || !equals(current)) {
+                if (!isBehind()) {
                     return;
                 }
                 current = null;
+                awaitSnapshot(state.known(), "replacing the stream");
                 release(this::equals);
             }
             cancel();
@@ -312,12 +347,11 @@ final class HealthView {
                     return;
                 }
                 current = null;
-                live = null;
                 failedBefore = attempts++ > 0;
                 partial = !hasSnapshot && holders.contains(this);
                 // The server resets a stream when the token's permissions change or a snapshot is restored.
+                awaitSnapshot(status.code() == Code.ABORTED ? null : state.known(), status);
                 if (status.code() == Code.ABORTED) {
-                    replaceState(null);
                     release(_ -> true);
                 } else if (partial) {
                     release(this::equals);
@@ -344,11 +378,29 @@ final class HealthView {
     }
 
     @GuardedBy("this")
-    private void replaceState(@Nullable KnownInstances next) {
-        if (state != null) {
-            state.release();
-        }
+    private void awaitSnapshot(@Nullable KnownInstances known, Object reason) {
+        enter(state.offline() ? new Offline(known) : new Loading(known), reason);
+    }
+
+    /** @param reason a string or a {@link Status}, which is formatted only for the debug log */
+    @GuardedBy("this")
+    private void enter(State next, Object reason) {
+        State last = state;
         state = next;
+        KnownInstances replaced = last.known();
+        if (replaced != null && !replaced.equals(next.known())) {
+            replaced.release();
+        }
+        if (last.getClass() != next.getClass() && LOG.isDebugEnabled()) {
+            LOG.atDebug()
+                    .addKeyValue("service", key.service())
+                    .addKeyValue("from", last.getClass().getSimpleName())
+                    .addKeyValue("to", next.getClass().getSimpleName())
+                    .addKeyValue(
+                            "reason",
+                            reason instanceof Status status ? status.code() + ": " + status.message() : reason)
+                    .log("view changed state");
+        }
     }
 
     /**
@@ -359,12 +411,12 @@ final class HealthView {
     private void publish(KnownInstances next, boolean snapshot, ServerStreams.@Nullable Origin origin) {
         List<HealthReader> woken;
         synchronized (this) {
-            if (end != null) {
+            if (state instanceof Ended) {
                 return;
             }
-            boolean reset = snapshot && served && (state == null || !state.isSameAs(next));
+            KnownInstances known = state.known();
+            boolean reset = snapshot && snapshots > 0 && (known == null || !known.isSameAs(next));
             boolean wentBack = snapshot && Long.compareUnsigned(next.index(), shown) < 0;
-            replaceState(next);
             shown = next.index();
             floor = shown;
             if (snapshot) {
@@ -372,10 +424,8 @@ final class HealthView {
             } else if (readers.isEmpty()) {
                 unawaitedEvents++;
             }
-            live = origin == null ? null : new Live(next, snapshots, origin);
+            enter(new Live(next, snapshots, origin), "the snapshot is complete");
             behindStreams = 0;
-            served = true;
-            offline = false;
             snapshotAt = snapshot ? System.nanoTime() : snapshotAt;
             woken = removeReaders(reader -> wentBack
                     || (reset && !reader.isAheadOf(next))
@@ -404,8 +454,10 @@ final class HealthView {
         synchronized (this) {
             probe = new MonotonicReads<>(query, Long::longValue, floor);
             // Local reads have no use for an offline view.
-            hasState = state != null && hadReader && !key.isRemote();
-            offline = hasState;
+            hasState = state.known() != null && hadReader && !key.isRemote();
+            if (hasState) {
+                enter(new Offline(state.known()), status);
+            }
             // The cache keeps the last response itself, and has to see the failure to report its age.
             caches = removeReaders(reader -> hasState && reader.isCache());
         }
@@ -438,22 +490,24 @@ final class HealthView {
     }
 
     private void end(Status status) {
+        end(status, status);
+    }
+
+    private void end(Status status, Object reason) {
         Stream last;
         List<HealthReader> remaining;
         boolean outdated;
         boolean wentBack;
         Consumer<Status> pinned;
         synchronized (this) {
-            if (end != null) {
+            if (state instanceof Ended) {
                 return;
             }
-            end = status;
-            outdated = served;
+            enter(new Ended(status), reason);
+            outdated = snapshots > 0;
             wentBack = floor != shown;
-            live = null;
             pinned = pin;
             pin = null;
-            replaceState(null);
             release(_ -> true);
             last = current;
             current = null;
@@ -479,21 +533,22 @@ final class HealthView {
     }
 
     /** Returns why the view has ended, or {@code null} if it has not. */
-    synchronized @Nullable Status endStatus() {
-        return end;
+    @Nullable
+    Status endStatus() {
+        return state instanceof Ended(Status status) ? status : null;
     }
 
-    /** Returns the current state, or {@code null} unless an open stream keeps it up to date. */
+    /** Returns the current state, or {@code null} unless an open stream from a known server keeps it up to date. */
     @Nullable
     Live live() {
-        return live;
+        return state instanceof Live live && live.from() != null ? live : null;
     }
 
     /** Keeps the view open without readers. The listener is notified when it ends, at once if it already has. */
     void pin(Consumer<Status> listener) {
         Status ended;
         synchronized (this) {
-            ended = end;
+            ended = endStatus();
             pin = ended == null ? listener : null;
             unawaitedEvents = 0;
         }
@@ -510,7 +565,7 @@ final class HealthView {
                 return;
             }
         }
-        close();
+        close("local reads no longer use it");
     }
 
     synchronized long takeUnawaitedEvents() {
@@ -523,13 +578,13 @@ final class HealthView {
     boolean add(HealthReader reader, Duration wait) {
         Runnable next;
         synchronized (this) {
-            if (end != null) {
+            if (state instanceof Ended) {
                 return false;
             }
             usedAt = System.nanoTime();
             hadReader = true;
-            KnownInstances now = state;
-            if (offline && reader.isCache()) {
+            KnownInstances now = state.known();
+            if (state.offline() && reader.isCache()) {
                 next = reader::refresh;
             } else if (now != null && reader.waitsFor(now)) {
                 next = () -> reader.respond(now);
@@ -573,7 +628,7 @@ final class HealthView {
             if (!readers.remove(reader)) {
                 return;
             }
-            now = state;
+            now = state.known();
         }
         if (now == null) {
             reader.fallBack();
@@ -585,16 +640,20 @@ final class HealthView {
     /** Closes the view if it has not been read since the given time. Returns whether it has ended. */
     boolean closeIfUnusedSince(long nanoTime) {
         synchronized (this) {
-            if (end != null || pin != null || !readers.isEmpty() || usedAt - nanoTime > 0) {
-                return end != null;
+            if (state instanceof Ended || pin != null || !readers.isEmpty() || usedAt - nanoTime > 0) {
+                return state instanceof Ended;
             }
         }
-        close();
+        close("it is idle");
         return true;
     }
 
     /** Ends the stream. Waiting readers fall back to ordinary queries. Idempotent. */
     void close() {
-        end(Status.OK);
+        close("the agent is stopping");
+    }
+
+    void close(String reason) {
+        end(Status.OK, reason);
     }
 }

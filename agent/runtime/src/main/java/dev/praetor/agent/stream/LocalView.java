@@ -173,7 +173,7 @@ final class LocalView {
                             ErrorCode.of(cause) == ErrorCode.PERMISSION_DENIED;
                     };
                     if (wrong) {
-                        view.close();
+                        view.close("the reference read differs or is denied");
                     }
                 });
         return true;

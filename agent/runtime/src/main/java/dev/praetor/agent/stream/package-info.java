@@ -18,10 +18,11 @@
  * results from its own state. Servers apply ACLs to a stream, so each token needs its own. {@code InstancePool} stores
  * the instances of all views, and charges the memory budget once for what they have in common.
  *
- * <p><b>States.</b> A {@code HealthView} is in one of these states:
+ * <p><b>States.</b> A {@code HealthView} has a type for each of its states, and logs each transition at the debug level:
  *
  * <ul>
- *   <li><em>Loading</em>: readers wait for the snapshot. A change of permissions or a restore leads back here.
+ *   <li><em>Loading</em>: readers wait for a snapshot. The instances of a broken stream are served meanwhile, unless a change of
+ *       permissions or a restore has ended it.
  *   <li><em>Behind</em>: a new snapshot has a lower index than the view has shown, so no reader gets it. The view waits for
  *       the stream to catch up, and replaces it with backoff. It also asks the leader, because a rebuilt cluster and a restore
  *       on Consul's servers look the same. If the leader's index is lower too, a snapshot at that index wakes every reader.

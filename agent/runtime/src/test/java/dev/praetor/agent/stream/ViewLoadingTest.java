@@ -5,6 +5,7 @@ import static dev.praetor.agent.stream.LoadQueue.REMOTE_LIMIT;
 import static dev.praetor.agent.stream.LoadQueue.STALL_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.base.log.DebugLog;
 import dev.praetor.base.memory.HeapPool;
 import dev.praetor.base.memory.HeapShare;
 import dev.praetor.base.protobuf.MessageWriter;
@@ -279,6 +280,31 @@ final class ViewLoadingTest {
         read("dc1", "db", after(1));
         snapshot(loading.removeFirst(), 30);
         assertThat(results).containsExactly("db@29", "db@30");
+    }
+
+    @Test
+    void logsEachChangeOfStateButNoEventReadOrToken() {
+        List<String> lines = DebugLog.during("view changed state: service=db ", () -> {
+            read("dc1", "db", after(29).token("secret"));
+            snapshot(loading.removeFirst(), 29).ended(new Status(Code.UNAVAILABLE, "reset"));
+            ResponseListener stream = snapshot(loading.removeFirst(), 27);
+            register(stream, 30);
+            register(stream, 31);
+            read("dc1", "db", after(1).token("secret"));
+            stream.ended(new Status(Code.FAILED_PRECONDITION, "no server"));
+            health.close();
+        });
+
+        assertThat(lines)
+                .containsExactly(
+                        "from=Loading to=Live reason=\"the snapshot is complete\"",
+                        "from=Live to=Loading reason=\"UNAVAILABLE: reset\"",
+                        "from=Loading to=Behind reason=\"the snapshot is older than the last one\"",
+                        "from=Behind to=Loading reason=\"the stream has caught up\"",
+                        "from=Loading to=Live reason=\"the snapshot is complete\"",
+                        "from=Live to=Loading reason=\"FAILED_PRECONDITION: no server\"",
+                        "from=Loading to=Offline reason=\"FAILED_PRECONDITION: no server\"",
+                        "from=Offline to=Ended reason=\"the agent is stopping\"");
     }
 
     @Test
