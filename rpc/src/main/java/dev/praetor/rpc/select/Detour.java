@@ -146,6 +146,9 @@ final class Detour {
 
         private void succeed(ServerAddress candidate) {
             end();
+            if (!candidate.equals(substitute)) {
+                owner.logSubstitute(rejection, candidate);
+            }
             substitute = candidate;
             verifiedUntil = owner.now() + pacing.probeInterval();
             failedSearches = 0;
@@ -159,6 +162,9 @@ final class Detour {
 
         private void fail() {
             end();
+            if (failedSearches == 0) {
+                owner.logSubstitute(rejection, null);
+            }
             substitute = null;
             nextSearchAt = owner.now() + Math.max(pacing.probeInterval(), pacing.pauseAfter(++failedSearches));
             stopWaiting();

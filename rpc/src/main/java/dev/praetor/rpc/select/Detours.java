@@ -150,6 +150,15 @@ public final class Detours {
                         () -> result.accept(outcome instanceof Outcome.Success<Boolean>(Boolean passed) && passed)));
     }
 
+    void logSubstitute(Rejection rejection, @Nullable ServerAddress substitute) {
+        context.log()
+                .atDebug()
+                .addKeyValue("to", () -> substitute == null ? "none" : substitute.hostAndPort())
+                .addKeyValue("reason", rejection.obstacle())
+                .addKeyValue("datacenter", rejection.datacenter())
+                .log("changed the server for rejected calls");
+    }
+
     List<ServerAddress> alternatives() {
         return servers.alternatives();
     }

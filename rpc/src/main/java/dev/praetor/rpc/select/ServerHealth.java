@@ -33,12 +33,12 @@ public final class ServerHealth implements Destination, ServerRebalancer.Servers
      * @param onSwitch called when the agent leaves its current server
      */
     public record Context(
-            Network network,
-            Clock clock,
-            Timers timers,
-            Executor executor,
-            RandomGenerator random,
-            Runnable onSwitch) {}
+            Network network, Clock clock, Timers timers, Executor executor, RandomGenerator random, Runnable onSwitch) {
+
+        Logger log() {
+            return LoggerFactory.getLogger(network == Network.LAN ? "agent.client" : "agent.server.rpc");
+        }
+    }
 
     /** Why no server of the datacenter is usable. The package's design note has the rules. */
     private enum Outage {
@@ -52,8 +52,8 @@ public final class ServerHealth implements Destination, ServerRebalancer.Servers
     private record Verdict(Outage outage, long until) {}
 
     final Probe probe;
+    final Logger log;
     private final ServerChoice servers;
-    private final Logger log;
     private final Context context;
     private final Pacing pacing;
     private final long origin;
@@ -73,7 +73,7 @@ public final class ServerHealth implements Destination, ServerRebalancer.Servers
         this.servers = servers;
         this.probe = probe;
         this.context = context;
-        log = LoggerFactory.getLogger(context.network() == Network.LAN ? "agent.client" : "agent.server.rpc");
+        log = context.log();
         endedByOutage = new WaitingCalls(context.executor());
         pacing = new Pacing(context.network(), servers, context.random());
         detours = new Detours(servers, probe, context, (from, to) -> switched(from, to, "is cut off or at its limit"));
@@ -174,7 +174,7 @@ public final class ServerHealth implements Destination, ServerRebalancer.Servers
     void reached() {
         heardAt = now();
         if (outage() != Outage.LEADERLESS) {
-            verdict = new Verdict(Outage.NONE, 0);
+            conclude(Outage.NONE, 0, "a server has responded");
         }
     }
 
@@ -186,7 +186,7 @@ public final class ServerHealth implements Destination, ServerRebalancer.Servers
     @Override
     public void noneResponded() {
         if (context.network() == Network.WAN) {
-            execute(() -> verdict = new Verdict(Outage.UNREACHABLE, ServerWatch.NEVER));
+            execute(() -> conclude(Outage.UNREACHABLE, ServerWatch.NEVER, "no server responded to rebalancing"));
         }
     }
 
@@ -200,8 +200,21 @@ public final class ServerHealth implements Destination, ServerRebalancer.Servers
     /** Records a search's verdict, which outlasts the next search. */
     private void found(Outage outage) {
         if (!isUnreachable()) {
-            verdict = new Verdict(outage, now() + ServerWatch.GONE.toNanos());
+            conclude(outage, now() + ServerWatch.GONE.toNanos(), "a search found no usable server");
         }
+    }
+
+    private void conclude(Outage outage, long until, String reason) {
+        if (outage != verdict.outage() && log.isDebugEnabled()) {
+            ServerAddress current = servers.current();
+            log.atDebug()
+                    .addKeyValue("datacenter", current == null ? "" : current.datacenter())
+                    .addKeyValue("from", verdict.outage())
+                    .addKeyValue("to", outage)
+                    .addKeyValue("reason", reason)
+                    .log("server outage changed state");
+        }
+        verdict = new Verdict(outage, until);
     }
 
     /** See {@link ServerWatch.Actions#down}. Call on the serial executor. */
@@ -242,6 +255,9 @@ public final class ServerHealth implements Destination, ServerRebalancer.Servers
         if (!server.equals(servers.current())) {
             probe.examine(server, true, (shown, _) -> {
                 if (shown == Condition.USABLE) {
+                    log.atDebug()
+                            .addKeyValue("to", server.hostAndPort())
+                            .log("switching to another server to rebalance");
                     servers.prefer(server);
                 }
             });

@@ -34,6 +34,8 @@ final class ServerWatch {
     /** Responses do not show that a server lags, so a full probe is due after this many routine intervals. */
     private static final int INTERVALS_PER_FULL_PROBE = 10;
 
+    private static final String PROBE_DUE = "a routine probe is due";
+
     enum State {
         TRUSTED,
         PROBING,
@@ -68,6 +70,9 @@ final class ServerWatch {
 
         /** Reports that servers respond, but that none has been usable for {@link #GONE}. */
         void leaderless();
+
+        /** Reports a transition. It is {@code routine} if it starts or ends a probe of an unsuspected server. */
+        void changed(State from, State to, String reason, boolean routine);
     }
 
     /**
@@ -103,6 +108,7 @@ final class ServerWatch {
     private final Actions actions;
 
     private State state = State.TRUSTED;
+    private String enteredFor = "";
     private long trustedAt;
     private long fullProbeAt;
     private boolean lags;
@@ -125,6 +131,13 @@ final class ServerWatch {
         return state;
     }
 
+    private void enter(State next, String reason) {
+        boolean routine = (next == State.TRUSTED ? enteredFor : reason).equals(PROBE_DUE);
+        actions.changed(state, next, reason, routine);
+        state = next;
+        enteredFor = reason;
+    }
+
     /** Takes the steps that are due, and returns the time of the next. */
     long advance(Calls calls, long now) {
         while (true) {
@@ -139,7 +152,7 @@ final class ServerWatch {
             }
             switch (state) {
                 case TRUSTED -> probeTrusted(calls, now);
-                case DISTRUSTED -> startRound(true, 2 * pacing.timeout(now), now);
+                case DISTRUSTED -> startRound("the pause has ended", true, 2 * pacing.timeout(now), now);
                 case PROBING -> startSearch(now);
                 case SEARCHING -> probeNext(now);
                 case LEAVING -> leave(calls, now);
@@ -168,20 +181,24 @@ final class ServerWatch {
     /** A slow call has already waited for one timeout, so the silence lasts for two either way. */
     private void probeTrusted(Calls calls, long now) {
         boolean slow = slowAt(calls, now) <= now;
-        startRound(slow || fullProbeDueAt() <= now, (slow ? 1 : 2) * pacing.timeout(now), now);
+        startRound(
+                slow ? "a call is slow" : PROBE_DUE,
+                slow || fullProbeDueAt() <= now,
+                (slow ? 1 : 2) * pacing.timeout(now),
+                now);
     }
 
     /** Records that a call got no response or found no leader. */
     void callFailed(long now) {
         if (state == State.TRUSTED || (state == State.DISTRUSTED && dueAt <= now)) {
-            startRound(true, 2 * pacing.timeout(now), now);
+            startRound("a call has failed", true, 2 * pacing.timeout(now), now);
         }
     }
 
     /** Makes sure that {@link Actions#reached} is called soon. */
     void check(long now) {
         if (state == State.TRUSTED || state == State.DISTRUSTED) {
-            startRound(true, pacing.timeout(now), now);
+            startRound("checking whether any server responds", true, pacing.timeout(now), now);
         } else if (anyResponded()) {
             actions.reached(true);
             return;
@@ -189,12 +206,12 @@ final class ServerWatch {
         round.earliestSearch = 0;
     }
 
-    private void startRound(boolean full, long timeout, long now) {
+    private void startRound(String reason, boolean full, long timeout, long now) {
         // Nothing is known about a server that has long had no calls.
         suspectedAt = state == State.TRUSTED || now - dueAt > GONE.toNanos() ? now : suspectedAt;
         fullProbeAt = full ? now : fullProbeAt;
         Condition last = state == State.TRUSTED ? Condition.RESPONDS : round.own;
-        state = State.PROBING;
+        enter(State.PROBING, reason);
         round = new Round(now);
         dueAt = now + timeout + pacing.jitter();
         long delay = pacing.searchDelay();
@@ -206,7 +223,7 @@ final class ServerWatch {
     }
 
     private void startSearch(long now) {
-        state = State.SEARCHING;
+        enter(State.SEARCHING, round.own == Condition.SILENT ? "it does not respond" : "it has no leader or lags");
         round.candidates.addAll(actions.candidates());
         dueAt = round.candidates.isEmpty() ? searchEnd(now) : now;
     }
@@ -225,7 +242,7 @@ final class ServerWatch {
             } else if (lasts) {
                 actions.leaderless();
             }
-            distrust(now);
+            distrust(anyResponded() ? "no server is better" : "no server responds", now);
             return;
         }
         round.openProbes++;
@@ -243,11 +260,11 @@ final class ServerWatch {
             long since = Math.max(suspectedAt, calls.oldestPrompt().orElse(now));
             actions.leaveFor(round.bestServer, now - since >= GONE.toNanos() * (round.own == Condition.SILENT ? 1 : 2));
         }
-        distrust(now);
+        distrust("its last chance has passed", now);
     }
 
-    private void distrust(long now) {
-        state = State.DISTRUSTED;
+    private void distrust(String reason, long now) {
+        enter(State.DISTRUSTED, reason);
         dueAt = now + pacing.pauseAfter(++failedRounds);
     }
 
@@ -263,7 +280,7 @@ final class ServerWatch {
         }
         actions.reached(true);
         if (shown == Condition.USABLE && !lags) {
-            state = State.TRUSTED;
+            enter(State.TRUSTED, "it is in contact with the leader");
             trustedAt = now;
             failedRounds = 0;
         } else if (round.own == Condition.SILENT) {
@@ -287,7 +304,7 @@ final class ServerWatch {
         round.best = shown;
         round.bestServer = candidate;
         if (round.best.isBetterThan(round.own) && state != State.LEAVING) {
-            state = State.LEAVING;
+            enter(State.LEAVING, "another server is better");
             // After an election, all servers become usable at about the same time.
             dueAt = round.own == Condition.SILENT ? now : now + pacing.timeout(now) + pacing.jitter();
         }

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
+import org.slf4j.event.Level;
 
 /**
  * Connects a {@link ServerWatch} to one server's calls, to the probes and to a timer. The methods are thread-safe. The
@@ -191,6 +192,20 @@ final class WatchedServer {
         @Override
         public void leaderless() {
             health.leaderless();
+        }
+
+        @Override
+        public void changed(ServerWatch.State from, ServerWatch.State to, String reason, boolean routine) {
+            Level level = routine ? Level.TRACE : Level.DEBUG;
+            if (health.log.isEnabledForLevel(level)) {
+                health.log
+                        .atLevel(level)
+                        .addKeyValue("server", server.hostAndPort())
+                        .addKeyValue("from", from)
+                        .addKeyValue("to", to)
+                        .addKeyValue("reason", reason)
+                        .log("server changed state");
+            }
         }
 
         @Override

@@ -34,7 +34,9 @@
  * any state   this server proves usable                    -> TRUSTED
  * </pre>
  *
- * A call that must not be repeated stays with its server, which may only be pausing. It fails once it has waited for
+ * Each transition is logged with its reason at the debug level, and those of a routine probe at the trace level.
+ *
+ * <p>A call that must not be repeated stays with its server, which may only be pausing. It fails once it has waited for
  * seven seconds of silence and another server is better.
  *
  * <p>Behind a load balancer, a search opens a new connection, which <em>supersedes</em> the old one. No probe reaches a

@@ -7,6 +7,7 @@ import dev.praetor.agent.client.SimulatedServers.Balancer;
 import dev.praetor.agent.client.SimulatedServers.Fault;
 import dev.praetor.agent.client.SimulatedServers.Request;
 import dev.praetor.base.Bytes;
+import dev.praetor.base.log.DebugLog;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.build.Seed;
@@ -208,6 +209,20 @@ class RejectedCallsTest {
 
         assertThat(balancer.connections).isBetween(2, 5);
         assertThat(receiversOf("KVS.Apply")).hasSizeBetween(21, 20 + balancer.connections);
+    }
+
+    @Test
+    void logsASubstituteOnceForAllCalls() {
+        servers.inject(first, Fault.RATE_LIMITED);
+        List<String> lines = DebugLog.during("changed the server for rejected calls:", () -> {
+            for (int call = 0; call < 10; call++) {
+                read(agent.router, "", STALE);
+                advance(500);
+            }
+        });
+
+        assertThat(outcomes).hasSize(10).containsOnly("ok");
+        assertThat(lines).singleElement().asString().contains("reason=BUSY").doesNotContain("to=none");
     }
 
     @Test

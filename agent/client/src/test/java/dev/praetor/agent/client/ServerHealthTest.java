@@ -7,6 +7,7 @@ import dev.praetor.agent.client.SimulatedServers.Balancer;
 import dev.praetor.agent.client.SimulatedServers.Fault;
 import dev.praetor.agent.client.SimulatedServers.Request;
 import dev.praetor.base.Bytes;
+import dev.praetor.base.log.DebugLog;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.build.Seed;
@@ -106,6 +107,46 @@ class ServerHealthTest {
         advance(millis);
 
         assertThat(watch.outcome).isEqualTo("ok");
+    }
+
+    @Test
+    void logsNoRoutineProbeAtTheDebugLevel() {
+        watch(agent, false, Duration.ofMinutes(5));
+        assertThat(DebugLog.during("server changed state", () -> advance(15_000)))
+                .isEmpty();
+        assertThat(servers.requests).as("the watch and its probes").hasSizeGreaterThan(5);
+    }
+
+    @Test
+    void logsWhyItLeavesAServer() {
+        List<String> lines = DebugLog.during("server changed state: server=" + first.hostAndPort(), () -> {
+            servers.inject(first, Fault.FROZEN);
+            send(SessionMethods.RENEW);
+            advance(800);
+        });
+
+        assertThat(lines)
+                .startsWith(
+                        "from=TRUSTED to=PROBING reason=\"a call is slow\"",
+                        "from=PROBING to=SEARCHING reason=\"it does not respond\"",
+                        "from=SEARCHING to=LEAVING reason=\"another server is better\"",
+                        "from=LEAVING to=DISTRUSTED reason=\"its last chance has passed\"");
+    }
+
+    @Test
+    void logsTheStartAndTheEndOfAnOutage() {
+        List<String> lines = DebugLog.during("server outage changed state: datacenter=dc1", () -> {
+            servers.injectEverywhere(Fault.CRASHED);
+            read(agent);
+            advance(3000);
+            servers.injectEverywhere(Fault.NONE);
+            agent.health.heard();
+        });
+
+        assertThat(lines)
+                .containsExactly(
+                        "from=NONE to=REFUSED reason=\"a search found no usable server\"",
+                        "from=REFUSED to=NONE reason=\"a server has responded\"");
     }
 
     @Test
