@@ -114,6 +114,7 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
             Function<MaintenanceOrder, Reply<Boolean>> applyOrder) {
         synchronized (this) {
             started = true;
+            SyncJournal.transition("full sync requested", "the agent has started");
             subscription = local.listen(this::changed);
             reconciler.start(
                     sentTags,
@@ -164,13 +165,13 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
     public void node(NodeIdentity changed) {
         catalog.node(changed);
         rejections.markDue(Entry.NODE);
-        requestFullSync();
+        requestFullSync("the node has changed");
     }
 
     /** Runs a full sync, because the new tokens may allow writes that were denied. */
     public void tokensChanged() {
         rejections.markAllDue();
-        requestFullSync();
+        requestFullSync("a token has changed");
     }
 
     /** Schedules a full sync because a server became available or a new leader was elected. */
@@ -182,7 +183,7 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
     /** Immediately queries the leader for this node's removed services and maintenance orders. */
     public void onRemovalGossip() {
         backlog.requestLeaderRead();
-        requestFullSync();
+        requestFullSync("the servers have a removal or a maintenance order");
     }
 
     /** Schedules a full sync against the leader, with jitter because all agents do so. */
@@ -194,6 +195,11 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
     /** Pauses syncing, or resumes it with the work that was skipped. May be called before {@link #start}. */
     public void setPaused(boolean changed) {
         synchronized (this) {
+            if (paused != changed) {
+                SyncJournal.transition(
+                        changed ? "sync paused" : "sync resumed",
+                        changed ? "the node is not admitted" : "the node is admitted");
+            }
             paused = changed;
         }
         if (!changed) {
@@ -201,7 +207,8 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
         }
     }
 
-    private void requestFullSync() {
+    private void requestFullSync(String reason) {
+        SyncJournal.transition("full sync requested", reason);
         backlog.requestFullSync();
         wake();
     }

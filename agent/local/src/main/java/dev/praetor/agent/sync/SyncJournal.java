@@ -10,13 +10,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs anti-entropy activity with Consul's messages. Stateless.
+ * Logs anti-entropy activity, with Consul's messages where it has them. Stateless.
  *
  * @param observer notified when servers deny a request
  */
 record SyncJournal(String nodeId, AclObserver observer) {
 
     private static final Logger log = LoggerFactory.getLogger("agent");
+    private static final Logger syncLog = LoggerFactory.getLogger("agent.anti_entropy");
+
+    static void transition(String message, String reason) {
+        syncLog.atDebug().addKeyValue("reason", reason).log(message);
+    }
 
     /** After a full sync, logs the entries that are already in sync at debug level. */
     void compared(SyncPlan plan, LocalSnapshot local) {
@@ -40,10 +45,7 @@ record SyncJournal(String nodeId, AclObserver observer) {
     }
 
     void readFailed(Throwable cause) {
-        LoggerFactory.getLogger("agent.anti_entropy")
-                .atError()
-                .addKeyValue("error", cause.getMessage())
-                .log("failed to sync remote state");
+        syncLog.atError().addKeyValue("error", cause.getMessage()).log("failed to sync remote state");
     }
 
     void failed(SyncStep step, Throwable cause) {

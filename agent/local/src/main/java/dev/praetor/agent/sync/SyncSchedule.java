@@ -3,6 +3,7 @@ package dev.praetor.agent.sync;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.time.Timers;
 import java.time.Duration;
+import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +15,7 @@ final class SyncSchedule {
     private final Timers timers;
     private final RandomGenerator random;
     private final IntSupplier clusterSize;
-    private final Runnable requestFullSync;
+    private final Consumer<String> requestFullSync;
 
     @GuardedBy("this")
     private Timers.Timeout periodic = () -> {};
@@ -32,13 +33,13 @@ final class SyncSchedule {
     @GuardedBy("this")
     private boolean closed;
 
-    /** @param requestFullSync called without this object's lock */
+    /** @param requestFullSync called with the reason, and without this object's lock */
     SyncSchedule(
             SyncSettings settings,
             Timers timers,
             RandomGenerator random,
             IntSupplier clusterSize,
-            Runnable requestFullSync) {
+            Consumer<String> requestFullSync) {
         this.settings = settings;
         this.timers = timers;
         this.random = random;
@@ -50,8 +51,9 @@ final class SyncSchedule {
     synchronized void catalogRead() {
         periodic.cancel();
         if (!closed) {
-            periodic =
-                    timers.schedule(SyncPace.fullSyncDelay(settings, clusterSize.getAsInt(), random), requestFullSync);
+            periodic = timers.schedule(
+                    SyncPace.fullSyncDelay(settings, clusterSize.getAsInt(), random),
+                    () -> requestFullSync.accept("the periodic sync is due"));
         }
     }
 
@@ -61,12 +63,18 @@ final class SyncSchedule {
             Duration delay = failed
                     ? SyncPace.retryDelay(settings, random)
                     : SyncPace.firstRetryDelay(clusterSize.getAsInt(), random);
-            retry = timers.schedule(delay, requestFullSync);
+            retry = timers.schedule(delay, () -> requestFullSync.accept("retrying a failed sync"));
+            if (!failed) {
+                SyncJournal.transition("sync is failing", "a catalog read or write has failed");
+            }
             failed = true;
         }
     }
 
     synchronized void roundSucceeded() {
+        if (failed) {
+            SyncJournal.transition("sync has recovered", "a round has succeeded");
+        }
         failed = false;
     }
 
@@ -81,7 +89,7 @@ final class SyncSchedule {
             newServer = null;
             failed = false;
         }
-        requestFullSync.run();
+        requestFullSync.accept("a server has appeared, or the leader or its state has changed");
     }
 
     synchronized void close() {

@@ -12,6 +12,7 @@ import dev.praetor.agent.local.LocalService;
 import dev.praetor.agent.local.LocalState;
 import dev.praetor.agent.local.NodeIdentity;
 import dev.praetor.agent.local.Origin;
+import dev.praetor.base.log.DebugLog;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.task.Tasks;
@@ -209,6 +210,33 @@ class AntiEntropyTest {
         catalog.failure = null;
         timers.advance(Duration.ofSeconds(31));
         assertThat(writes()).containsExactly("+service web");
+    }
+
+    @Test
+    void logsEachTransitionButNoPartialSync() {
+        List<String> lines = DebugLog.during("agent.anti_entropy:", () -> {
+            start();
+            service("web");
+            catalog.failure = "No cluster leader";
+            service("api");
+            service("db");
+            catalog.failure = null;
+            timers.advance(Duration.ofSeconds(31));
+            antiEntropy.setPaused(true);
+            antiEntropy.setPaused(true);
+            antiEntropy.setPaused(false);
+            antiEntropy.tokensChanged();
+        });
+
+        assertThat(lines)
+                .containsExactly(
+                        "full sync requested: reason=\"the agent has started\"",
+                        "sync is failing: reason=\"a catalog read or write has failed\"",
+                        "full sync requested: reason=\"retrying a failed sync\"",
+                        "sync has recovered: reason=\"a round has succeeded\"",
+                        "sync paused: reason=\"the node is not admitted\"",
+                        "sync resumed: reason=\"the node is admitted\"",
+                        "full sync requested: reason=\"a token has changed\"");
     }
 
     @Test
