@@ -8,7 +8,6 @@ import dev.praetor.interop.agent.Executable;
 import dev.praetor.interop.agent.ExternalProgram;
 import dev.praetor.interop.agent.TestAgent;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -45,8 +44,11 @@ final class ClientTransportsTest {
 
     @Test
     void httpsWithCertificatesFromTheCli() throws IOException, InterruptedException {
-        praetor("tls", "ca", "create");
-        praetor(
+        ExternalProgram.run(directory, Map.of(), Executable.path(), "tls", "ca", "create");
+        ExternalProgram.run(
+                directory,
+                Map.of(),
+                Executable.path(),
                 "tls",
                 "cert",
                 "create",
@@ -55,7 +57,7 @@ final class ClientTransportsTest {
                 "127.0.0.1",
                 "-additional-dnsname",
                 "consul_server");
-        praetor("tls", "cert", "create", "-client");
+        ExternalProgram.run(directory, Map.of(), Executable.path(), "tls", "cert", "create", "-client");
         int port = Ports.free(1).get(0);
         String settings = """
             ports { https = %d }
@@ -123,16 +125,5 @@ final class ClientTransportsTest {
         return ExternalProgram.run(directory, Map.of(), command.toArray(String[]::new))
                 .lines()
                 .toList();
-    }
-
-    private void praetor(String... arguments) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(List.of(Executable.path()));
-        command.addAll(List.of(arguments));
-        Process process = new ProcessBuilder(command)
-                .directory(directory.toFile())
-                .redirectErrorStream(true)
-                .start();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as(output).isZero();
     }
 }

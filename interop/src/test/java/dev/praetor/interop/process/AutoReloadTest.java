@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.build.Ports;
 import dev.praetor.interop.agent.Executable;
+import dev.praetor.interop.agent.ExternalProgram;
 import dev.praetor.interop.agent.TestAgent;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -15,8 +16,8 @@ import java.nio.file.StandardCopyOption;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSocket;
@@ -41,9 +42,9 @@ final class AutoReloadTest {
 
     @Test
     void appliesChangedFilesAndCertificates() throws IOException, GeneralSecurityException, InterruptedException {
-        run("tls", "ca", "create");
-        run("tls", "cert", "create", "-server");
-        run("tls", "cert", "create", "-server");
+        ExternalProgram.run(directory, Map.of(), Executable.path(), "tls", "ca", "create");
+        ExternalProgram.run(directory, Map.of(), Executable.path(), "tls", "cert", "create", "-server");
+        ExternalProgram.run(directory, Map.of(), Executable.path(), "tls", "cert", "create", "-server");
         Path certificate = directory.resolve("dc1-server-consul-0.pem");
         Path key = directory.resolve("dc1-server-consul-0-key.pem");
         Path files = Files.createDirectory(directory.resolve("conf.d"));
@@ -76,17 +77,6 @@ final class AutoReloadTest {
 
     private void move(String from, Path to) throws IOException {
         Files.move(directory.resolve(from), to, StandardCopyOption.REPLACE_EXISTING);
-    }
-
-    private void run(String... arguments) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(List.of(Executable.path()));
-        command.addAll(List.of(arguments));
-        Process process = new ProcessBuilder(command)
-                .directory(directory.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(directory.resolve("commands.log").toFile())
-                .start();
-        assertThat(process.waitFor()).isZero();
     }
 
     /** Returns the serial number of the certificate served on a port. */

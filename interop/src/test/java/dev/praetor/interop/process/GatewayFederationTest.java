@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.sun.net.httpserver.HttpServer;
 import dev.praetor.build.Ports;
 import dev.praetor.interop.agent.Executable;
+import dev.praetor.interop.agent.ExternalProgram;
 import dev.praetor.interop.agent.RealConsul;
 import dev.praetor.interop.agent.TestAgent;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -111,7 +113,7 @@ final class GatewayFederationTest {
             Function<List<String>, TestAgent> secondary,
             String primaryGateways)
             throws IOException, InterruptedException {
-        run("tls", "ca", "create");
+        ExternalProgram.run(directory, Map.of(), Executable.path(), "tls", "ca", "create");
         agents.add(primary.apply(flags("dc1", "")));
         startGateway("dc1", agents.getFirst(), ports.get(0));
         agents.add(secondary.apply(flags("dc2", "primary_gateways = [\"" + primaryGateways + "\"]")));
@@ -122,7 +124,18 @@ final class GatewayFederationTest {
     private List<String> flags(String datacenter, String extra) throws IOException, InterruptedException {
         // The node's name is part of the SNI name, where the JDK allows no underscore.
         String node = "s_" + datacenter;
-        run("tls", "cert", "create", "-server", "-dc", datacenter, "-node", node);
+        ExternalProgram.run(
+                directory,
+                Map.of(),
+                Executable.path(),
+                "tls",
+                "cert",
+                "create",
+                "-server",
+                "-dc",
+                datacenter,
+                "-node",
+                node);
         return List.of(
                 "-dev", "-datacenter", datacenter, "-node", node, "-hcl", """
                     primary_datacenter = "dc1"
@@ -204,16 +217,5 @@ final class GatewayFederationTest {
     private static int find(Pattern port, String json) {
         Matcher found = port.matcher(json);
         return found.find() ? Integer.parseInt(found.group(1)) : 0;
-    }
-
-    private void run(String... arguments) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(List.of(Executable.path().toString()));
-        command.addAll(List.of(arguments));
-        Process process = new ProcessBuilder(command)
-                .directory(directory.toFile())
-                .redirectErrorStream(true)
-                .start();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as(output).isZero();
     }
 }

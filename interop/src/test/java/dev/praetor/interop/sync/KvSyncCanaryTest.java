@@ -19,7 +19,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -46,11 +45,6 @@ final class KvSyncCanaryTest {
     @BeforeAll
     void start(@TempDir Path directory) {
         agent = DefaultDenyAgents.server(directory);
-    }
-
-    @AfterAll
-    void stop() {
-        agent.close();
     }
 
     @BeforeEach

@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -44,11 +43,6 @@ final class KvSyncTest {
         agent = DefaultDenyAgents.server(
                 directory,
                 List.of("-hcl", "key_rules = [{ prefix = \"ruled/\", validate = true, max_bytes = 65536 }]"));
-    }
-
-    @AfterAll
-    void stop() {
-        agent.close();
     }
 
     @BeforeEach

@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -30,11 +29,6 @@ final class KvSyncWaitTest {
     @BeforeAll
     void start(@TempDir Path directory) {
         agent = DefaultDenyAgents.server(directory);
-    }
-
-    @AfterAll
-    void stop() {
-        agent.close();
     }
 
     @BeforeEach

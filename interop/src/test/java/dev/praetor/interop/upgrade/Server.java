@@ -5,6 +5,7 @@ import dev.praetor.interop.agent.TestAgent;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -44,11 +45,7 @@ final class Server implements AutoCloseable {
 
     /** Returns the most recently started process. */
     TestAgent agent() {
-        TestAgent latest = agent;
-        if (latest == null) {
-            throw new IllegalStateException(name + " was never started");
-        }
-        return latest;
+        return Objects.requireNonNull(agent, name + " was never started");
     }
 
     String id() {
