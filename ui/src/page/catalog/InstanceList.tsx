@@ -110,7 +110,7 @@ function columnsOf(
         },
         {
             name: 'Health',
-            width: isNarrow || !hasFailures ? '124px' : 'minmax(0, 4fr)',
+            width: isNarrow || !hasFailures ? '124px' : 'minmax(0, 8fr)',
             sort: 'Status',
             onPhone: true,
             cell: (row) => <State row={row} health={isNarrow ? combinedHealth(row) : row.health} causes={causes} />,
@@ -188,7 +188,7 @@ function State({ row, health, causes }: { row: InstanceRow; health: Health; caus
                 </span>
             )}
             {row.worst && (
-                <span class="line off-phone soft cut" title={row.worst.Output}>
+                <span class="line off-phone soft cut" title={row.worst.Output || row.worst.Notes}>
                     <Visible text={causeOf(row.worst, cause?.Cure)} />
                 </span>
             )}
