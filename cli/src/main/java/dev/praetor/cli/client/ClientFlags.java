@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** The flags and environment variables for connecting to the agent (cli.md sections 1.1 and 1.2). */
 public final class ClientFlags {
@@ -160,20 +161,23 @@ public final class ClientFlags {
     }
 
     /**
-     * Returns a client with the token that is now in the token file. It keeps its token if the file is unusable, as in
+     * Returns a client that reads the token file for each request. It keeps its token if the file is unusable, as in
      * the middle of a rotation, or is a pipe, which can be read only once.
      */
     public ConsulClient rereadToken(ConsulClient client, Terminal terminal) {
         String file = tokenFile.get().isEmpty() && token.get().isEmpty()
                 ? terminal.variable("CONSUL_HTTP_TOKEN_FILE")
                 : tokenFile.get();
+        AtomicReference<String> latest = new AtomicReference<>("");
+        return client.withToken(() -> latest.updateAndGet(previous -> tokenIn(file, previous)));
+    }
+
+    private static String tokenIn(String file, String previous) {
         try {
             String secret = Files.isRegularFile(Path.of(file)) ? read(file) : "";
-            return secret.isEmpty() || secret.chars().anyMatch(Character::isISOControl)
-                    ? client
-                    : client.withToken(secret);
+            return secret.isEmpty() || secret.chars().anyMatch(Character::isISOControl) ? previous : secret;
         } catch (ClientException unreadable) {
-            return client;
+            return previous;
         }
     }
 

@@ -37,7 +37,7 @@ public final class ConsulClient {
     private final Connector connector;
 
     /** The token and the Basic credentials, if any. */
-    private final Map<String, List<String>> headers;
+    private final Supplier<Map<String, List<String>>> headers;
 
     private final Supplier<Deadline> deadlines;
 
@@ -45,13 +45,13 @@ public final class ConsulClient {
     private final String advice;
 
     ConsulClient(Address address, ClientTls tls, ProxySettings proxies, Map<String, List<String>> headers) {
-        this(address, new Connector(proxies, tls), headers, Deadline::none, "");
+        this(address, new Connector(proxies, tls), () -> headers, Deadline::none, "");
     }
 
     private ConsulClient(
             Address address,
             Connector connector,
-            Map<String, List<String>> headers,
+            Supplier<Map<String, List<String>>> headers,
             Supplier<Deadline> deadlines,
             String advice) {
         this.address = address;
@@ -63,13 +63,24 @@ public final class ConsulClient {
 
     /** Returns the secret of the ACL token that requests carry, or an empty string. */
     String token() {
-        return headers.getOrDefault(TOKEN_HEADER, List.of("")).getFirst();
+        return headers.get().getOrDefault(TOKEN_HEADER, List.of("")).getFirst();
     }
 
     /** Returns a client for the same agent that sends another token. */
     ConsulClient withToken(String secret) {
-        Map<String, List<String>> changed = new TreeMap<>(headers);
-        changed.put(TOKEN_HEADER, List.of(secret));
+        return withToken(() -> secret);
+    }
+
+    /** Returns a client that gets the token for each request. An empty one leaves this client's. */
+    ConsulClient withToken(Supplier<String> secrets) {
+        Supplier<Map<String, List<String>>> changed = () -> {
+            Map<String, List<String>> all = new TreeMap<>(headers.get());
+            String secret = secrets.get();
+            if (!secret.isEmpty()) {
+                all.put(TOKEN_HEADER, List.of(secret));
+            }
+            return all;
+        };
         return new ConsulClient(address, connector, changed, deadlines, advice);
     }
 
@@ -136,7 +147,7 @@ public final class ConsulClient {
 
     private WebRequest request(String method, Target target, byte[] body) {
         return new WebRequest(
-                method, address.at(address.url().path() + target), address.url().authority(), headers, body);
+                method, address.at(address.url().path() + target), address.url().authority(), headers.get(), body);
     }
 
     /**
@@ -172,7 +183,7 @@ public final class ConsulClient {
         if (!next.method().equals(request.method())) {
             throw notFollowed(target, "turn the " + request.method() + " into a GET");
         }
-        if (!from.sharesCredentialsWith(target) && (!headers.isEmpty() || next.body().length > 0)) {
+        if (!from.sharesCredentialsWith(target) && (!headers.get().isEmpty() || next.body().length > 0)) {
             throw notFollowed(target, "send credentials or data to another host or without TLS");
         }
         return next;
@@ -184,7 +195,7 @@ public final class ConsulClient {
     }
 
     private AgentResponse exchange(WebRequest request, @Nullable OutputStream sink) throws IOException {
-        Map<String, List<String>> all = new TreeMap<>(headers);
+        Map<String, List<String>> all = new TreeMap<>(headers.get());
         if (!request.method().equals("GET")) {
             all.put("Content-Type", List.of("application/json"));
         }

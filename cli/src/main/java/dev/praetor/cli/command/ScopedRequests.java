@@ -10,8 +10,6 @@ import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.format.Help;
 import dev.praetor.cli.terminal.Terminal;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Supplier;
 
 /**
  * A command's own flags, together with those that connect to the agent and those that set the scope of its requests.
@@ -78,10 +76,9 @@ public final class ScopedRequests {
         return CommandSetup.connect(client, errorPrefix, terminal);
     }
 
-    /** For a command that outlives its token: each client from the supplier has the token file's latest token. */
-    public Supplier<ConsulClient> connectRereadingToken(Terminal terminal) {
-        AtomicReference<ConsulClient> latest = new AtomicReference<>(connect(terminal));
-        return () -> latest.updateAndGet(previous -> client.rereadToken(previous, terminal));
+    /** For a command that outlives its token: each request has the token file's latest token. */
+    public ConsulClient connectRereadingToken(Terminal terminal) {
+        return client.rereadToken(connect(terminal), terminal);
     }
 
     /**

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -39,6 +40,12 @@ final class KvSyncWaitTest {
         shop.put("old?flags=9", "1");
         shop.file("pool", "-1");
         shop.file("new", "1");
+    }
+
+    /** A later job would name these instances, which do not report on its prefix. */
+    @AfterEach
+    void deregister() {
+        shop.request("/v1/catalog/deregister", "{\"Node\": \"" + node() + "\"}");
     }
 
     private String node() {
@@ -158,6 +165,46 @@ final class KvSyncWaitTest {
                 .strip();
         shop.run(command.replace("\"P/\"", prefix).split(" ")).assertSuccess();
         assertThat(shop.value("pool")).isEqualTo("20");
+    }
+
+    @Test
+    void warnsOfAnInstanceThatDoesNotReportAndOfAKeyThatIsNotRead() {
+        follow("shop-1");
+        register("shop-2", "passing");
+        String warning =
+                "Warning: these instances of service \"shop\" do not report, so nothing shows that they have the"
+                        + " change: shop-2 on ";
+        assertThat(shop.sync("-wait=1m").assertSuccess()).contains(warning + node() + "\n");
+
+        Result result = sync(
+                () -> report("shop-1", "", "applied", "not read: " + shop.prefix() + "new"),
+                "-yes",
+                "-wait=1m",
+                "-observe=0s");
+        assertThat(result.assertSuccess())
+                .endsWith(
+                        "Warning: an instance of service \"shop\" did not read these keys: P/new\n" + warning + "N\n");
+    }
+
+    @Test
+    void aDrainOfTheOnlyInstanceFailsTheJobButKeepsTheChange() {
+        follow("shop-1");
+        Result result = sync(
+                () -> shop.request("/v1/catalog/register", """
+                    {"Node": "%s", "SkipNodeUpdate": true,
+                     "Check": {"CheckID": "_node_maintenance", "Name": "drain", "Status": "critical", "Notes": "private"}}
+                    """.formatted(node())),
+                "-yes",
+                "-wait=1m",
+                "-observe=0s",
+                "-rollback");
+        assertThat(result.status()).isEqualTo(1);
+        assertThat(result.output())
+                .contains(
+                        "shop-1 on N  drained  with its node\n", "a drain has left too few instances", "stays in place")
+                .doesNotContain("private", "ACLs");
+        assertThat(shop.value("pool")).isEqualTo("-1");
+        assertThat(shop.run("kv", "status", shop.prefix()).assertSuccess()).contains("  maintenance  ");
     }
 
     @Test

@@ -10,6 +10,7 @@ public enum CancelReason {
     RESTART_NEEDED("restart-needed", "failed: a canary is stopped or needs a restart"),
     UNCONFIRMED("unconfirmed", "failed: the canaries did not confirm that the change works"),
     STORE_FAILED("store-failed", "failed: the canaries passed, but the change could not be stored"),
+    DRAINED("drained", "interrupted: a canary was drained"),
     INTERRUPTED("interrupted", "canceled: the job was interrupted");
 
     private final String text;

@@ -38,6 +38,9 @@ public record SyncRequest(
     /** Small, because every history record of the sync repeats the message. */
     public static final int MAX_MESSAGE_BYTES = 256;
 
+    /** Precedes the index at the end of a conflict's message. Jobs recognize a restore by it. */
+    public static final String RESTORED_AFTER = ": a snapshot was restored after cas index ";
+
     /** Keeps every key that a sync creates short enough for the URL of a read or delete. */
     public static final int MAX_KEY_BYTES = 64 * 1024;
 

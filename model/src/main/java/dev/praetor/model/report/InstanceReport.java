@@ -15,8 +15,11 @@ import org.jspecify.annotations.Nullable;
  *     to report on the start or end of a candidate
  * @param rejectedSince in a rejection of the stored version, the index of the first in this run of rejections; else 0
  * @param acceptedIndex in such a rejection, the index of the last version that was not rejected; 0 if unknown
- * @param criticalCheck the ID of one of the instance's own critical checks; a node's would need {@code node:read}
+ * @param criticalCheck the ID of one of the instance's own critical checks; a node's would need {@code node:read}. It is
+ *     that of maintenance mode only if no other check is critical
  * @param checks null if the report is redacted, or has passed through release 0.7
+ * @param drain null unless the instance or its node is in maintenance mode. Release 0.8 omits it
+ * @param registrationIndex the instance's create index, which tells it from a replacement with the same ID; 0 from release 0.8
  */
 @GoStruct("InstanceReport")
 public record InstanceReport(
@@ -34,7 +37,12 @@ public record InstanceReport(
         @OmitEmpty @Unsigned long rejectedSince,
         @OmitEmpty @Unsigned long acceptedIndex,
         @OmitEmpty String criticalCheck,
-        @OmitEmpty @Nullable InstanceChecks checks) {
+        @OmitEmpty @Nullable InstanceChecks checks,
+        @OmitEmpty @Nullable InstanceDrain drain,
+        @OmitEmpty @Unsigned long registrationIndex) {
+
+    /** The status of a row that stands for an instance without a report. */
+    public static final String UNREPORTED = "unreported";
 
     public InstanceReport(
             String node,
@@ -62,7 +70,9 @@ public record InstanceReport(
                 0,
                 0,
                 "",
-                null);
+                null,
+                null,
+                0);
     }
 
     /** Returns whether the instance will report again if this key is written or deleted. */
@@ -104,7 +114,9 @@ public record InstanceReport(
                 rejectedSince,
                 acceptedIndex,
                 "",
-                null);
+                null,
+                null,
+                0);
     }
 
     public boolean isRedacted() {

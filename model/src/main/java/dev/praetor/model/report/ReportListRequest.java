@@ -13,6 +13,7 @@ import dev.praetor.model.wire.Key;
  * @param isKey whether {@code prefix} is one key, which the reports on longer prefixes do not cover
  * @param redacted whether to include hidden reports on keys that the caller may write, without their names
  * @param onlyRejected release 0.6 ignores it
+ * @param unreported whether to add a row for each other instance of the listed services; release 0.8 ignores it
  */
 @GoStruct("ReportListRequest")
 public record ReportListRequest(
@@ -23,5 +24,6 @@ public record ReportListRequest(
         @Key("ServiceID") String serviceId,
         boolean redacted,
         boolean onlyRejected,
+        boolean unreported,
         @Inline QueryOptions options)
         implements AddressedRead {}

@@ -71,6 +71,11 @@ public final class CatalogReads {
         return instances.next() ? instances.value().service().service() : name;
     }
 
+    /** The instances of a service, by node and ID. */
+    public static List<ServiceInstance> instances(StateReader state, String service) {
+        return Instances.of(state, Scope.LOCAL, service, false);
+    }
+
     /** The instances on a node, by ID. */
     public static List<ServiceInstance> services(StateReader state, String node) {
         return services(state, Scope.LOCAL, node);
@@ -124,17 +129,6 @@ public final class CatalogReads {
             }
         }
         return worst;
-    }
-
-    /** Returns the ID of the first of an instance's own checks that is critical, or an empty string. */
-    public static String criticalCheck(StateReader state, ServiceInstance instance) {
-        for (HealthCheck check :
-                checks(state, instance.node(), instance.service().id())) {
-            if (check.isCritical()) {
-                return check.checkId();
-            }
-        }
-        return "";
     }
 
     /** Returns whether node metadata contains all pairs of a filter. */

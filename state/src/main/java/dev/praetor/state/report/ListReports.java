@@ -3,8 +3,10 @@ package dev.praetor.state.report;
 import dev.praetor.base.Bytes;
 import dev.praetor.model.candidate.Canary;
 import dev.praetor.model.candidate.StoredCandidate;
+import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.report.ConfigReport;
 import dev.praetor.model.report.InstanceChecks;
+import dev.praetor.model.report.InstanceDrain;
 import dev.praetor.model.report.InstanceReport;
 import dev.praetor.model.report.ReportHistory;
 import dev.praetor.model.report.StoredReport;
@@ -29,12 +31,15 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Lists reports by service, node, service ID and prefix. The fields are those of {@link
  * dev.praetor.model.report.ReportListRequest}.
  */
-public record ListReports(String prefix, boolean isKey, String node, String serviceId, boolean onlyRejected)
+public record ListReports(
+        String prefix, boolean isKey, String node, String serviceId, boolean onlyRejected, boolean unreported)
         implements Query<List<InstanceReport>> {
 
     private static final Comparator<InstanceReport> ORDER = Comparator.comparing(InstanceReport::serviceName)
@@ -46,6 +51,10 @@ public record ListReports(String prefix, boolean isKey, String node, String serv
         this(prefix, isKey, node, serviceId, false);
     }
 
+    public ListReports(String prefix, boolean isKey, String node, String serviceId, boolean onlyRejected) {
+        this(prefix, isKey, node, serviceId, onlyRejected, false);
+    }
+
     @Override
     public Indexed<List<InstanceReport>> run(StateSnapshot snapshot) {
         List<InstanceReport> reports = new ArrayList<>();
@@ -53,6 +62,9 @@ public record ListReports(String prefix, boolean isKey, String node, String serv
             if (matches(row.report())) {
                 reports.add(describe(snapshot, row));
             }
+        }
+        if (unreported) {
+            reports.addAll(withoutReport(snapshot, reports));
         }
         reports.sort(ORDER);
         // A row leaves the result only when the table changes, so the index never falls.
@@ -68,6 +80,28 @@ public record ListReports(String prefix, boolean isKey, String node, String serv
             index = Math.max(index, KeyReads.lastChange(snapshot, followed));
         }
         return snapshot.indexed(index, List.copyOf(reports));
+    }
+
+    private List<InstanceReport> withoutReport(StateSnapshot snapshot, List<InstanceReport> reports) {
+        Set<List<String>> reporting = reports.stream()
+                .map(report -> List.of(report.node(), report.serviceId()))
+                .collect(Collectors.toSet());
+        return services(reports).stream()
+                .flatMap(service -> CatalogReads.instances(snapshot, service).stream())
+                .filter(instance -> !reporting.contains(
+                        List.of(instance.node(), instance.service().id())))
+                .map(instance -> new InstanceReport(
+                        instance.node(),
+                        instance.service().id(),
+                        instance.service().service(),
+                        prefix,
+                        0,
+                        InstanceReport.UNREPORTED,
+                        "",
+                        CatalogReads.health(snapshot, instance),
+                        false,
+                        0))
+                .toList();
     }
 
     private List<StoredReport> candidates(StateSnapshot snapshot) {
@@ -113,6 +147,7 @@ public record ListReports(String prefix, boolean isKey, String node, String serv
                 Objects.requireNonNull(CatalogReads.service(snapshot, report.node(), report.serviceId()));
         ReportHistory history =
                 report.rejectsStoredVersion() && row.history() != null ? row.history() : ReportHistory.NONE;
+        List<HealthCheck> own = CatalogReads.checks(snapshot, report.node(), report.serviceId());
         return new InstanceReport(
                 instance.node(),
                 instance.service().id(),
@@ -127,9 +162,19 @@ public record ListReports(String prefix, boolean isKey, String node, String serv
                 report.candidate(),
                 history.rejectedSince(),
                 history.acceptedIndex(),
-                CatalogReads.criticalCheck(snapshot, instance),
-                InstanceChecks.of(
-                        CatalogReads.checks(snapshot, report.node(), report.serviceId()), report.checkDelay()));
+                criticalCheck(own),
+                InstanceChecks.of(own, report.checkDelay()),
+                InstanceDrain.of(own, CatalogReads.checks(snapshot, report.node(), "")),
+                instance.service().raftIndex().createIndex());
+    }
+
+    /** Prefers a real failure, which maintenance mode must not hide. */
+    private static String criticalCheck(List<HealthCheck> own) {
+        return own.stream()
+                .filter(HealthCheck::isCritical)
+                .min(Comparator.comparing(HealthCheck::isMaintenance))
+                .map(HealthCheck::checkId)
+                .orElse("");
     }
 
     private static boolean isPending(StateSnapshot snapshot, ConfigReport report) {
@@ -158,8 +203,8 @@ public record ListReports(String prefix, boolean isKey, String node, String serv
     private static List<String> services(List<InstanceReport> reports) {
         return reports.stream()
                 .map(InstanceReport::serviceName)
-                .distinct()
                 .map(Names::lower)
+                .distinct()
                 .toList();
     }
 

@@ -3,8 +3,12 @@ package dev.praetor.state.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.build.SeedSource;
+import dev.praetor.model.catalog.HealthCheck;
+import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.feature.Feature;
+import dev.praetor.model.maintenance.MaintenanceChecks;
 import dev.praetor.model.report.ConfigReport;
+import dev.praetor.model.report.InstanceDrain;
 import dev.praetor.model.report.InstanceReport;
 import dev.praetor.model.report.ReportWrite;
 import dev.praetor.model.report.StoredReport;
@@ -32,12 +36,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class ReportStateTest {
 
@@ -72,6 +78,7 @@ final class ReportStateTest {
         queries.add(new ListReports("", false, "", "Two"));
         queries.add(new ListReports("a/", false, "", "", true));
         queries.add(new ListReports("", false, "beta", "", true));
+        queries.add(new ListReports("a/", false, "", "", false, true));
         int ended = 0;
         for (int step = 0; step < 1_500; step++) {
             StateSnapshot before = machine.snapshot();
@@ -106,13 +113,30 @@ final class ReportStateTest {
                             .map(row -> List.of(row.node(), row.serviceId()))
                             .collect(Collectors.toSet()));
             for (ListReports query : queries) {
-                assertThat(machine.query(query))
-                        .isEqualTo(
-                                all.stream().filter(row -> selects(query, row)).toList());
+                Map<Boolean, List<InstanceReport>> rows = machine.query(query).stream()
+                        .collect(Collectors.partitioningBy(row -> row.status().equals(InstanceReport.UNREPORTED)));
+                List<InstanceReport> selected =
+                        all.stream().filter(row -> selects(query, row)).toList();
+                assertThat(rows.get(false)).isEqualTo(selected);
+                assertThat(rows.get(true))
+                        .map(row -> List.of(row.node(), row.serviceId()))
+                        .containsExactlyInAnyOrderElementsOf(query.unreported() ? otherInstances(selected) : Set.of());
                 assertWakes(query, before, reaped);
             }
         }
         assertThat(ended).isGreaterThan(30);
+    }
+
+    private Set<List<String>> otherInstances(List<InstanceReport> reports) {
+        Set<List<String>> others = RandomCommands.NODES.stream()
+                .flatMap(node -> CatalogReads.services(machine.snapshot(), node).stream())
+                .filter(instance -> reports.stream()
+                        .anyMatch(row ->
+                                Names.same(row.serviceName(), instance.service().service())))
+                .map(instance -> List.of(instance.node(), instance.service().id()))
+                .collect(Collectors.toCollection(HashSet::new));
+        reports.forEach(row -> others.remove(List.of(row.node(), row.serviceId())));
+        return others;
     }
 
     private void forgetEnded(Set<List<String>> expected) {
@@ -166,6 +190,25 @@ final class ReportStateTest {
     }
 
     /** Before the upgrade is finished, restored keys keep their old indexes, and an instance repeats its report until it has read them. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void tellsWhetherACheckFailedBeforeADrain(boolean failsFirst) {
+        NodeService web = Machine.service("web-1", "web").build();
+        HealthCheck failing = Machine.check("up", "critical").serviceId("web-1").build();
+        machine.register("n1", web);
+        report("n1", "web-1", "shop/", "applied");
+        if (failsFirst) {
+            machine.register("n1", failing);
+        }
+        machine.register("n1", MaintenanceChecks.ofService("n1", web, "new disk"));
+        long drained = machine.index();
+        machine.register("n1", failing, MaintenanceChecks.ofNode("n1", "new kernel"));
+
+        assertThat(all().getFirst().criticalCheck()).isEqualTo("up");
+        assertThat(all().getFirst().drain())
+                .isEqualTo(new InstanceDrain("_service_maintenance:web-1", drained, "new disk", failsFirst));
+    }
+
     @Test
     void isPendingUntilItHasSeenARestore() {
         machine.register("n1", Machine.service("web-1", "web").build());

@@ -87,7 +87,8 @@ final class EvidenceReader {
         Reply<IndexedHealthExplanation> servers =
                 call(PraetorMethods.EXPLAIN_HEALTH, new ExplainHealthRequest(datacenter, "consul", "", "", stale("")));
         Reply<IndexedReports> reports = call(
-                ConfigReportMethods.LIST, new ReportListRequest(datacenter, "", false, "", "", false, true, stale("")));
+                ConfigReportMethods.LIST,
+                new ReportListRequest(datacenter, "", false, "", "", false, true, false, stale("")));
 
         String leader = optional(call(StatusMethods.LEADER, inDatacenter(stale(""))));
         // Without a leader, these calls would only wait for one.

@@ -80,7 +80,7 @@ record CanaryChoice(List<Follower> canaries, int followers, List<String> warning
     private static List<Follower> choose(List<Follower> instances, CanaryCount count, List<String> warnings)
             throws ClientException {
         String service = "service " + GoQuote.quote(instances.getFirst().service());
-        List<Follower> healthy = Rollout.healthy(instances);
+        List<Follower> healthy = Follower.healthy(instances);
         if (healthy.isEmpty()) {
             throw new ClientException(
                     service + " has no healthy instance that can be a canary. To deliver a fix, run without -canary");

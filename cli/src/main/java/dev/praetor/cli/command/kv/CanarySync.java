@@ -65,22 +65,14 @@ record CanarySync(CanaryCount count, Candidates candidates, SyncWriter writer, S
             written = trial.failure() == null ? store(trial, cas, message) : 0;
         }
         if (written == 0) {
-            drop(trial, choice, before);
+            drop(trial, choice, before, cas);
             return false;
         }
-        if (!instances.follow(CanaryChoice.markUnresponsive(trial.latest(), recent), writer, written)) {
-            return false;
-        }
-        // After a later write to the same keys, the instances were judged on other values.
-        if (writer.isOverwritten(written)) {
-            throw new ClientException(
-                    "the change was stored, but someone has written to one of its keys since. Review a new plan");
-        }
-        return true;
+        return instances.follow(CanaryChoice.markUnresponsive(trial.latest(), recent), writer, written);
     }
 
     private @Unsigned long store(Trial trial, @Unsigned long cas, String message) throws ClientException {
-        output().tried(trial.verdicts(), instances.reasons());
+        output().tried(trial.verdicts(), instances::explain);
         trial.unread(instances.reasons()).forEach(output()::warn);
         instances.notice().announceWrite();
         try {
@@ -97,10 +89,15 @@ record CanarySync(CanaryCount count, Candidates candidates, SyncWriter writer, S
         }
     }
 
-    private void drop(Trial trial, CanaryChoice choice, List<InstanceReport> before) throws ClientException {
+    private void drop(Trial trial, CanaryChoice choice, List<InstanceReport> before, @Unsigned long cas)
+            throws ClientException {
         // First, because a canary may be failing requests.
         Optional<Candidate> ended = candidates.cancel(instances.candidate(), trial.cancelReason(), CANCEL_LIMIT);
-        output().tried(trial.verdicts(), instances.reasons());
+        if (ended.isEmpty() && writer.wasRestored(cas)) {
+            throw new ClientException(
+                    "nothing was stored: a snapshot was restored, which interrupted the trial. Review a new plan");
+        }
+        output().tried(trial.verdicts(), instances::explain);
         if (ended.isPresent() && ended.get().state().equals(Candidate.STORED)) {
             throw new ClientException("someone else stored the same change at index "
                     + ended.get().modifyIndex()
@@ -121,7 +118,7 @@ record CanarySync(CanaryCount count, Candidates candidates, SyncWriter writer, S
                         before,
                         instances.selected().and(choice.reports()),
                         ended.get().modifyIndex());
-        output().dropped(states, instances.reasons());
+        output().dropped(states, instances::explain);
     }
 
     private CanaryChoice choose(List<InstanceReport> reports) throws ClientException {

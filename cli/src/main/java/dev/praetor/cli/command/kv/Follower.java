@@ -4,13 +4,16 @@ import dev.praetor.base.go.GoQuote;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.report.ConfigReport;
 import dev.praetor.model.report.InstanceChecks;
+import dev.praetor.model.report.InstanceDrain;
 import dev.praetor.model.report.InstanceReport;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An instance with its reports, one for each prefix. Redacted reports cannot be told apart, so together they form one
@@ -36,8 +39,19 @@ record Follower(Id id, List<InstanceReport> reports) {
         return followers;
     }
 
+    static List<Follower> healthy(Collection<Follower> followers) {
+        return followers.stream()
+                .filter(follower -> !follower.isHidden() && !follower.isDown())
+                .toList();
+    }
+
     String service() {
         return reports.getFirst().serviceName();
+    }
+
+    /** Returns 0 if an older release has listed the instance. */
+    long registration() {
+        return reports.getFirst().registrationIndex();
     }
 
     boolean any(Predicate<InstanceReport> condition) {
@@ -54,6 +68,30 @@ record Follower(Id id, List<InstanceReport> reports) {
 
     static boolean isCritical(InstanceReport report) {
         return report.health().equals(Verdict.CRITICAL);
+    }
+
+    /** An older release shows only the drain of an instance, and only as its critical check. */
+    @Nullable
+    InstanceDrain drain() {
+        InstanceReport report = reports.getFirst();
+        return report.drain() == null && HealthCheck.isMaintenance(report.criticalCheck())
+                ? new InstanceDrain(report.criticalCheck(), 0, "", false)
+                : report.drain();
+    }
+
+    boolean isDrained() {
+        return drain() != null;
+    }
+
+    boolean failedBeforeDrain() {
+        InstanceDrain drain = drain();
+        return drain != null && drain.afterFailure();
+    }
+
+    /** Returns whether one of the instance's own checks is critical, apart from maintenance mode. */
+    boolean hasFailingCheck() {
+        String check = reports.getFirst().criticalCheck();
+        return !check.isEmpty() && !HealthCheck.isMaintenance(check);
     }
 
     boolean isPassing() {
@@ -117,7 +155,8 @@ record Follower(Id id, List<InstanceReport> reports) {
 
     /** Returns the worst that is true of the instance now. */
     Verdict state(Predicate<InstanceReport> hasSeen) {
-        Verdict worst = Verdict.of(id, Verdict.CRITICAL, "");
+        Verdict worst = Verdict.of(id, isDrained() ? Verdict.DRAINED : Verdict.CRITICAL, "")
+                .with(drain());
         for (InstanceReport report : reports.stream().filter(hasSeen).toList()) {
             if (report.isRejected()) {
                 return Verdict.of(report, "");

@@ -82,7 +82,7 @@ public final class KvSyncCommand implements Command {
         if (rest.size() != 2) {
             return terminal.fail("Expected 2 arguments, DIRECTORY and PREFIX, but got " + rest.size());
         }
-        ConsulClient client = requests.connect(terminal);
+        ConsulClient client = requests.connectRereadingToken(terminal);
         SyncOutput output = new SyncOutput(format, terminal);
         int code;
         try (SignalNotice notice = new SignalNotice(output)) {
@@ -129,6 +129,7 @@ public final class KvSyncCommand implements Command {
                 diff.get()
                         ? InstanceReport::reason
                         : new MaskedReasons(client, requests::inDatacenter, changes, candidate)::of,
+                new DrainText(client, requests::inDatacenter),
                 output,
                 notice);
         CanarySync canaries = count == null || changes.isEmpty()

@@ -41,7 +41,7 @@ final class Recovery implements Judgment {
 
     private boolean hasSettled(Follower follower) {
         return follower.isCritical()
-                ? blame.wasDown(follower.id())
+                ? blame.wasDown(follower.id()) || follower.isDrained()
                 : follower.outstanding(hasSeen).isEmpty() && !follower.isWorseThan(blame.earlier(follower));
     }
 

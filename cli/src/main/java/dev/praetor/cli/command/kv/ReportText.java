@@ -3,10 +3,15 @@ package dev.praetor.cli.command.kv;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.cli.format.Table;
 import dev.praetor.model.candidate.Candidate;
+import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.report.ConfigReport;
 import dev.praetor.model.report.InstanceReport;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -28,7 +33,7 @@ final class ReportText {
                     report.serviceName(),
                     report.serviceId(),
                     report.node(),
-                    report.health(),
+                    report.drain() == null ? report.health() : HealthCheck.MAINTENANCE,
                     report.prefix().isEmpty() ? "/" : report.prefix(),
                     Long.toUnsignedString(report.index()),
                     report.pending() ? "pending" : status(report),
@@ -61,6 +66,25 @@ final class ReportText {
                         GoQuote.quote(report.serviceName()),
                         printable(reasons.apply(report).substring(ConfigReport.NOT_READ.length()))))
                 .distinct()
+                .toList();
+    }
+
+    /** Returns a warning for each selected service that has instances without a report. */
+    static List<String> unreported(List<InstanceReport> rows, Predicate<InstanceReport> selected) {
+        Predicate<InstanceReport> isMissing = row -> row.status().equals(InstanceReport.UNREPORTED);
+        Map<String, List<String>> names = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        rows.stream()
+                .filter(isMissing.negate().and(selected))
+                .forEach(row -> names.put(row.serviceName(), new ArrayList<>()));
+        for (InstanceReport row : rows.stream().filter(isMissing).toList()) {
+            names.getOrDefault(row.serviceName(), new ArrayList<>())
+                    .add(printable(row.serviceId() + " on " + row.node()));
+        }
+        return names.entrySet().stream()
+                .filter(service -> !service.getValue().isEmpty())
+                .map(service -> "these instances of service " + GoQuote.quote(service.getKey())
+                        + " do not report, so nothing shows that they have the change: "
+                        + FileWarnings.some(service.getValue()))
                 .toList();
     }
 

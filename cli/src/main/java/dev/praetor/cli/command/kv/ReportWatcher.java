@@ -51,6 +51,11 @@ record ReportWatcher(ConsulClient client, ScopedRequests requests, String prefix
         };
     }
 
+    /** Returns the reports and a row for each instance of their services that has none, or nothing after an error. */
+    Optional<List<InstanceReport>> readWithUnreported() {
+        return OptionalRequest.send(GRACE, () -> Optional.of(reports(client.get(target().with("unreported", "")))));
+    }
+
     private static Reading unsupported(String cause) {
         return new Reading(List.of(), AclFiltering.NONE, "-wait needs instance reports, which " + cause);
     }

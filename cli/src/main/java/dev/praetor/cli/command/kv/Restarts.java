@@ -20,6 +20,9 @@ import java.util.function.Predicate;
  * like {@code systemctl restart} returns before the program listens again. It must end once the checks have had time to run
  * again. An instance that has recovered and reported has no further excuse, so a crash loop fails at its second crash.
  *
+ * <p>An instance may also be <em>away</em> for a while: drained, or without a report because its follower restarts or a snapshot
+ * was restored. Nobody has watched its checks meanwhile. If it returns critical, it has one observation to recover.
+ *
  * <p>Pure; not thread-safe.
  */
 final class Restarts {
@@ -33,20 +36,42 @@ final class Restarts {
     private final Map<Follower.Id, Duration> reportedAt = new HashMap<>();
     private final Map<Follower.Id, Duration> firstFailedAt = new HashMap<>();
     private final Set<Follower.Id> restarted = new HashSet<>();
+    private final Set<Follower.Id> away = new HashSet<>();
+    private final Map<Follower.Id, Duration> returnedAt = new HashMap<>();
     private final Map<Follower.Id, Duration> deadlines = new HashMap<>();
 
     Restarts(RolloutLimits limits) {
         this.limits = limits;
     }
 
-    void update(Collection<Follower> current, Blame blame, Predicate<InstanceReport> hasSeen, Duration now) {
+    /**
+     * @param current the instances that are not away
+     * @param known the instances that have been healthy
+     */
+    void update(
+            Collection<Follower> current,
+            Set<Follower.Id> known,
+            Blame blame,
+            Predicate<InstanceReport> hasSeen,
+            Duration now) {
         deadlines.clear();
         for (Follower follower : current) {
             Follower.Id id = follower.id();
             if (follower.reports().stream().allMatch(hasSeen)) {
                 reportedAt.putIfAbsent(id, now);
             }
-            if (mayRecover(follower, blame)) {
+            if (!follower.isCritical() || !known.contains(id) || blame.wasDown(id)) {
+                returnedAt.remove(id);
+            } else if (away.contains(id)) {
+                returnedAt.put(id, now);
+            }
+            Duration returned = returnedAt.get(id);
+            if (returned != null) {
+                Duration deadline = returned.plus(limits.observation(List.of(follower)));
+                if (now.compareTo(deadline) < 0) {
+                    deadlines.put(id, deadline);
+                }
+            } else if (mayRecover(follower, blame)) {
                 Duration deadline = deadline(follower, firstFailedAt.computeIfAbsent(id, _ -> now));
                 if (!restarted.contains(id) && now.compareTo(deadline) < 0) {
                     deadlines.put(id, deadline);
@@ -55,6 +80,9 @@ final class Restarts {
                 restarted.add(id);
             }
         }
+        away.clear();
+        away.addAll(known);
+        current.forEach(follower -> away.remove(follower.id()));
     }
 
     private boolean mayRecover(Follower follower, Blame blame) {

@@ -6,7 +6,7 @@ import dev.praetor.model.report.InstanceReport;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>An instance that is being replaced often turns critical before it deregisters. One critical instance beside healthy
  * ones therefore has until the end of the observation to leave. A second one fails the change at once.
+ *
+ * <p>An instance that an operator drains is out of the rollout, within the limits that {@link Drains} explains. If that
+ * leaves too few instances, the rollout fails without blaming the change.
  *
  * <p>A warning fails a change only if it leaves a service without a passing instance. An instance that was already stopped or
  * critical is no evidence either way, so its rejection counts only if no healthy instance of its service can judge the change.
@@ -66,8 +69,12 @@ final class Rollout implements Judgment {
     private final RolloutLimits limits;
     private final Restarts restarts;
     private final Blame blame;
+    private final Drains drains;
     private final List<Follower> healthyBefore;
-    private final Set<Follower.Id> seenHealthy = new HashSet<>();
+
+    /** The registration of each instance that has been healthy. It outlasts a report, which a restore removes. */
+    private final Map<Follower.Id, Long> seenHealthy = new HashMap<>();
+
     private final Map<Follower.Id, Verdict> turnedCritical = new LinkedHashMap<>();
     private final Map<Follower.Id, Verdict> verdicts = new LinkedHashMap<>();
     private Set<Follower.Id> borrowed = Set.of();
@@ -98,19 +105,14 @@ final class Rollout implements Judgment {
         phaseEnd = limits.reports();
         Map<Follower.Id, Follower> followers = Follower.group(before, selected);
         blame = new Blame(followers);
-        healthyBefore = healthy(followers.values());
+        drains = new Drains(blame);
+        healthyBefore = Follower.healthy(followers.values());
         restarts = new Restarts(limits);
         observation = limits.observation(healthyBefore);
         for (Follower follower : healthyBefore) {
-            seenHealthy.add(follower.id());
+            seenHealthy.put(follower.id(), follower.registration());
             verdicts.put(follower.id(), Verdict.of(follower.id(), Verdict.PENDING, ""));
         }
-    }
-
-    static List<Follower> healthy(Collection<Follower> followers) {
-        return followers.stream()
-                .filter(follower -> !follower.isHidden() && !follower.isDown())
-                .toList();
     }
 
     @Override
@@ -129,11 +131,24 @@ final class Rollout implements Judgment {
                 .filter(current::containsKey)
                 .collect(Collectors.toSet());
         current.keySet().removeAll(borrowed);
-        seenHealthy.retainAll(current.keySet());
+        seenHealthy.entrySet().removeIf(seen -> {
+            Follower follower = current.get(seen.getKey());
+            return follower == null
+                    ? seen.getValue() == 0 || borrowed.contains(seen.getKey())
+                    : follower.registration() != seen.getValue();
+        });
         turnedCritical.keySet().retainAll(current.keySet());
         verdicts.replaceAll((id, verdict) -> verdict.isAccepted() ? verdict : Verdict.of(id, Verdict.LEFT, ""));
         borrowed.forEach(id -> verdicts.put(id, Verdict.of(id, Verdict.PENDING, "")));
-        restarts.update(current.values(), blame, hasSeen, now);
+        drains.update(current.values(), id -> turnedCritical.containsKey(id) || restarts.includes(id));
+        restarts.update(
+                current.values().stream()
+                        .filter(follower -> !drains.excuses(follower.id()))
+                        .toList(),
+                seenHealthy.keySet(),
+                blame,
+                hasSeen,
+                now);
         current.values().forEach(this::judge);
         if (!isDecided()) {
             advance(current.values());
@@ -148,8 +163,8 @@ final class Rollout implements Judgment {
         if (blame.wasDown(id)) {
             turnedCritical.remove(id);
         } else if (!follower.isCritical()) {
-            seenHealthy.add(id);
-        } else if (seenHealthy.contains(id) && !restarts.includes(id)) {
+            seenHealthy.put(id, follower.registration());
+        } else if (seenHealthy.containsKey(id) && !restarts.includes(id) && !drains.excuses(id)) {
             turnedCritical.putIfAbsent(id, follower.worsened(blame.earlier(follower)));
         }
         Verdict verdict = follower.state(hasSeen);
@@ -170,7 +185,7 @@ final class Rollout implements Judgment {
             blame.accepted(follower);
         }
         if (turnedCritical.containsKey(id)) {
-            verdicts.put(id, turnedCritical.get(id));
+            verdicts.put(id, turnedCritical.get(id).with(follower.drain()));
         } else if (restarts.includes(id)) {
             verdicts.put(id, Verdict.of(id, Verdict.PENDING, ""));
         } else if (verdict.is(Verdict.CRITICAL) || (verdict.is(Verdict.PENDING) && follower.isStopped())) {
@@ -190,7 +205,8 @@ final class Rollout implements Judgment {
             enter(Phase.WAITING, limits.reports());
             return;
         }
-        Failure shortage = shortage(healthy(current));
+        List<Follower> available = drains.healthyButForDrains(current);
+        Failure shortage = shortage(available);
         boolean complete = shortage == null
                 && borrowed.isEmpty()
                 && current.stream().allMatch(follower -> awaited(follower).isEmpty());
@@ -202,15 +218,17 @@ final class Rollout implements Judgment {
         if (shortage != null && !overdue) {
             enter(Phase.WAITING, limits.reports());
         } else if (phase == Phase.WAITING && shortage == null && reported) {
-            observation = limits.observation(healthy(current));
-            enter(Phase.OBSERVING, verdicts.isEmpty() ? now : now.plus(observation));
+            observation = limits.observation(available);
+            boolean isEmpty = available.isEmpty() && count(Verdict.DRAINED) == verdicts.size();
+            enter(Phase.OBSERVING, isEmpty ? now : now.plus(observation));
         }
         boolean ended = phase != Phase.OBSERVING && hasReached(phaseEnd) && (complete || overdue);
         if (phase == Phase.OBSERVING && hasReached(phaseEnd)) {
             enter(Phase.CONFIRMING, now.plus(Collections.min(List.of(now.minus(phaseEnd), MAX_DELAY))));
         }
         awaitsNewcomer = phase == Phase.CONFIRMING && !complete && !overdue;
-        if (turnedCritical.size() > 1 || (!turnedCritical.isEmpty() && (ended || shortage != null))) {
+        if (turnedCritical.size() > 1
+                || (!turnedCritical.isEmpty() && (ended || shortage(Follower.healthy(current)) != null))) {
             decide(new Failure("a health check started to fail", true));
         } else if (ended) {
             conclude(current, shortage);
@@ -252,7 +270,13 @@ final class Rollout implements Judgment {
     private void conclude(Collection<Follower> current, @Nullable Failure shortage) {
         decide(borrowed.isEmpty() ? shortage : new Failure("an instance is still a canary of another job", false));
         borrowed.forEach(id -> verdicts.put(id, Verdict.of(id, Verdict.SILENT, "it is a canary of another job")));
-        List<Follower> healthy = healthy(current);
+        List<Follower> healthy = Follower.healthy(current);
+        Failure afterDrains = shortage(healthy);
+        if (shortage == null && afterDrains != null) {
+            decide(new Failure(
+                    "a drain has left too few instances to show that the change works: " + afterDrains.message(),
+                    false));
+        }
         requirePassingInstances(healthy);
         Set<String> judged = healthy.stream()
                 .filter(follower -> follower.state(hasSeen).isAccepted())
@@ -335,6 +359,10 @@ final class Rollout implements Judgment {
 
     boolean isRestarting(Follower.Id instance) {
         return restarts.includes(instance);
+    }
+
+    boolean isDrained(Follower.Id instance) {
+        return drains.excuses(instance);
     }
 
     Phase phase() {

@@ -4,7 +4,6 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.cli.command.ReportFormat;
 import dev.praetor.cli.terminal.Terminal;
 import dev.praetor.model.report.ConfigReport;
-import dev.praetor.model.report.InstanceReport;
 import dev.praetor.model.wire.Unsigned;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -107,12 +106,12 @@ final class SyncOutput {
                 + choice.canaries().size() + " of " + KeyFiles.count(choice.followers(), "instance") + ".");
     }
 
-    void tried(List<Verdict> verdicts, Function<InstanceReport, String> reasons) {
+    void tried(List<Verdict> verdicts, Function<Verdict, String> reasons) {
         put("Canaries", list(verdicts, reasons));
     }
 
     /** @param states those of the canaries after their candidate has ended, or null if they are unknown */
-    void dropped(@Nullable List<Verdict> states, Function<InstanceReport, String> reasons) {
+    void dropped(@Nullable List<Verdict> states, Function<Verdict, String> reasons) {
         if (states == null) {
             println("Nothing was stored.");
             warn("the state of the canaries is unknown. They return to the stored version within 30s.");
@@ -150,12 +149,12 @@ final class SyncOutput {
         println((wasObserving ? "Observing health" : "Waiting for " + awaited) + ", " + seconds + "s left.");
     }
 
-    void instances(List<Verdict> verdicts, Function<InstanceReport, String> reasons) {
+    void instances(List<Verdict> verdicts, Function<Verdict, String> reasons) {
         put("Instances", list(verdicts, reasons));
     }
 
     /** @param states null if they are unknown */
-    void recovered(@Nullable List<Verdict> states, Function<InstanceReport, String> reasons) {
+    void recovered(@Nullable List<Verdict> states, Function<Verdict, String> reasons) {
         if (states == null) {
             warn("the reports could not be read after the rollback. Check the instances with \"praetor kv status\".");
             return;
@@ -164,12 +163,10 @@ final class SyncOutput {
         put("RolledBackInstances", list(states, reasons));
     }
 
-    private List<Object> list(List<Verdict> verdicts, Function<InstanceReport, String> reasons) {
+    private List<Object> list(List<Verdict> verdicts, Function<Verdict, String> reasons) {
         List<Object> instances = new ArrayList<>();
         for (Verdict verdict : verdicts) {
-            InstanceReport report = verdict.report();
-            String reason = report == null ? "" : reasons.apply(report);
-            reason += reason.isEmpty() || verdict.note().isEmpty() ? verdict.note() : " (" + verdict.note() + ")";
+            String reason = reasons.apply(verdict);
             instances.add(fields(verdict, reason));
             println(ReportText.line(verdict.node(), verdict.serviceId(), verdict.status(), reason));
         }

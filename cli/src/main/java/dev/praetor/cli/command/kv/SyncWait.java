@@ -4,6 +4,7 @@ import dev.praetor.base.go.GoQuote;
 import dev.praetor.cli.client.AclFiltering;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.terminal.Terminal;
+import dev.praetor.model.report.InstanceDrain;
 import dev.praetor.model.report.InstanceReport;
 import dev.praetor.model.wire.Unsigned;
 import java.time.Duration;
@@ -30,6 +31,7 @@ record SyncWait(
         Predicate<InstanceReport> selected,
         RolloutLimits limits,
         Function<InstanceReport, String> reasons,
+        DrainText drains,
         SyncOutput output,
         SignalNotice notice) {
 
@@ -84,11 +86,14 @@ record SyncWait(
         if (candidate.isEmpty()) {
             limits.shortfall(healthy(reading.reports(), selected)).ifPresent(output::warn);
         }
+        if (!writes) {
+            warnOfUnreported();
+        }
         return reading;
     }
 
     private static List<Follower> healthy(List<InstanceReport> reports, Predicate<InstanceReport> selected) {
-        return Rollout.healthy(Follower.group(reports, selected).values());
+        return Follower.healthy(Follower.group(reports, selected).values());
     }
 
     /** Judges the values that were already stored at an index, perhaps by a job that died during its wait. */
@@ -123,11 +128,17 @@ record SyncWait(
     }
 
     /** Returns true if a write works and false if it was undone. Throws if it fails and stays in place. */
-    boolean follow(List<InstanceReport> before, SyncWriter writer, @Unsigned long written) throws ClientException {
-        notice.announce("the wait was interrupted, and the change stays in place. " + undoAdvice(written));
-        output.applied(writer.changes().size(), written);
-        Rollout.Failure failure = judge(new Rollout(before, selected, storedSince(written), this::isForeign, limits));
+    boolean follow(List<InstanceReport> before, SyncWriter writer, @Unsigned long applied) throws ClientException {
+        notice.announce("the wait was interrupted, and the change stays in place. " + undoAdvice(applied));
+        output.applied(writer.changes().size(), applied);
+        Rollout.Failure failure = judge(new Rollout(before, selected, storedSince(applied), this::isForeign, limits));
+        @Unsigned long written = writer.wasRestored(applied) ? afterRestore(writer) : applied;
         if (failure == null) {
+            // After a later write to the same keys, the instances were judged on other values.
+            if (!candidate.isEmpty() && writer.isOverwritten(written)) {
+                throw new ClientException(
+                        "the change was stored, but someone has written to one of its keys since. Review a new plan");
+            }
             return true;
         }
         if (!failure.isNew()) {
@@ -142,8 +153,39 @@ record SyncWait(
         @Unsigned long undone = undo(writer, written);
         notice.announce("the change was rolled back, but the wait for the instances was interrupted");
         output.rolledBack(undone);
-        output.recovered(recover(before, selected, undone), reasons);
+        output.recovered(recover(before, selected, undone), this::explain);
         return false;
+    }
+
+    /** A restore gives every key a new index, which is returned. Throws if the snapshot did not have the change. */
+    private @Unsigned long afterRestore(SyncWriter writer) throws ClientException {
+        @Unsigned long index = writer.indexIfStored();
+        if (index == 0) {
+            throw new ClientException(
+                    "a snapshot was restored during the wait, and it does not have the change. Review a new plan");
+        }
+        output.warn("a snapshot was restored during the wait. It has the change.");
+        return index;
+    }
+
+    /** Returns the text that follows a verdict's status. */
+    String explain(Verdict verdict) {
+        InstanceReport report = verdict.report();
+        String text = report == null ? "" : reasons.apply(report);
+        text += text.isEmpty() || verdict.note().isEmpty() ? verdict.note() : " (" + verdict.note() + ")";
+        InstanceDrain drain = verdict.drain();
+        if (drain == null) {
+            return text;
+        }
+        return ((verdict.is(Verdict.DRAINED) ? "" : text + ", then drained ") + drains.of(verdict.node(), drain))
+                .strip();
+    }
+
+    private void warnOfUnreported() {
+        watcher.readWithUnreported()
+                .map(rows -> ReportText.unreported(rows, selected))
+                .orElse(List.of("cannot tell whether all instances report, because the reports could not be read."))
+                .forEach(output::warn);
     }
 
     /** Waits for instances to return to the version stored at an index. Returns their states, or null if unknown. */
@@ -168,7 +210,7 @@ record SyncWait(
 
     private Rollout.@Nullable Failure judge(Rollout rollout) throws ClientException {
         await(rollout, output.progress(rollout));
-        output.instances(rollout.verdicts(), reasons);
+        output.instances(rollout.verdicts(), this::explain);
         if (candidate.isEmpty()) {
             ReportText.unread(
                             rollout.verdicts().stream().map(Verdict::report).filter(Objects::nonNull),
@@ -176,12 +218,16 @@ record SyncWait(
                             reasons)
                     .forEach(output::warn);
         }
-        if (rollout.failure() == null && rollout.verdicts().stream().allMatch(Verdict::isStopped)) {
+        if (rollout.failure() != null) {
+            return rollout.failure();
+        }
+        warnOfUnreported();
+        if (rollout.verdicts().stream().allMatch(verdict -> verdict.isStopped() || verdict.is(Verdict.DRAINED))) {
             output.warn(
                     "No healthy instance follows the keys, so nothing shows that they work. Use -min-instances to make"
                             + " this an error.");
         }
-        return rollout.failure();
+        return null;
     }
 
     void await(Judgment judgment, Consumer<Duration> progress) throws ClientException {

@@ -49,6 +49,8 @@ record SyncWriter(
 
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
 
+    private static final Duration RESTORE_CHECK_TIMEOUT = Duration.ofSeconds(5);
+
     /** The default of {@code limits.kv_max_value_size}. */
     private static final int USUAL_VALUE_LIMIT = 512 << 10;
 
@@ -175,6 +177,22 @@ record SyncWriter(
         return false;
     }
 
+    /** Returns whether the servers say that a snapshot was restored after an index. A conflict is their only way to say so. */
+    boolean wasRestored(@Unsigned long since) {
+        byte[] json = JsonWriter.encode(body(), SyncChangesCodec.INSTANCE);
+        Target target = target(SyncRequest.CHECK_PATH, since, false, "");
+        return OptionalRequest.send(RESTORE_CHECK_TIMEOUT, () -> Optional.of(client.put(target, json)))
+                .filter(response -> response.status() == 409
+                        && response.text().strip().endsWith(SyncRequest.RESTORED_AFTER + Long.toUnsignedString(since)))
+                .isPresent();
+    }
+
+    /** Returns an index at which the store had all the changes, or 0 if it does not have them now. */
+    @Unsigned
+    long indexIfStored() throws ClientException {
+        return indexIfStored(body());
+    }
+
     /** The condition on the index makes a retry safe. It also makes it conflict with an attempt that lost its response. */
     private @Unsigned long writeWithRetries(Target target, SyncChanges body) throws ClientException {
         byte[] json = JsonWriter.encode(body, SyncChangesCodec.INSTANCE);
@@ -183,7 +201,6 @@ record SyncWriter(
         return earlier != 0 ? earlier : indexOf(outcome.response());
     }
 
-    /** Returns an index at which the store had all these changes, or 0 if it does not have them now. */
     private @Unsigned long indexIfStored(SyncChanges body) throws ClientException {
         StoredKeys now = StoredKeys.read(
                 client,

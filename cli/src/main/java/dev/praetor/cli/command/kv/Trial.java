@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * the stored version without being able to say so. Canaries therefore repeat their reports, and a trial succeeds only
  * once each has done so after the observation.
  *
+ * <p>A canary that is drained, or whose mirror stops, interrupts the trial. Nothing is stored, but the change is not blamed.
+ *
  * <p>Not thread-safe.
  */
 final class Trial implements Judgment {
@@ -112,6 +114,19 @@ final class Trial implements Judgment {
             object(id, Verdict.of(id, Verdict.LEFT, ""), "a canary has left");
             return;
         }
+        Verdict state = canary.state(hasSeen);
+        InstanceReport report = state.report();
+        if (state.is(ConfigReport.REJECTED) && report != null && FixedReasons.isInterruption(report.reason())) {
+            object(id, Verdict.of(id, Verdict.LEFT, report.reason()), "a canary's mirror has interrupted the trial");
+            return;
+        }
+        if (state.is(Verdict.DRAINED) && rollout.isDrained(id)) {
+            object(
+                    id,
+                    state,
+                    "a canary was drained, which interrupted the trial. Run again to choose another instance");
+            return;
+        }
         if (canary.isStopped()) {
             object(
                     id,
@@ -120,12 +135,11 @@ final class Trial implements Judgment {
                             + " instance");
             return;
         }
-        Verdict state = canary.state(hasSeen);
         if (!state.is(ConfigReport.REJECTED) && canary.isWorseThan(earlier)) {
             if (!rollout.isRestarting(id)) {
                 object(
                         id,
-                        canary.worsened(earlier),
+                        canary.worsened(earlier).with(canary.drain()),
                         canary.isCritical() ? "a canary turned critical" : "a canary's health got worse");
             }
             return;
@@ -194,6 +208,7 @@ final class Trial implements Judgment {
             case ConfigReport.REJECTED -> CancelReason.REJECTED;
             case ConfigReport.RESTART_NEEDED -> CancelReason.RESTART_NEEDED;
             case Verdict.CRITICAL -> CancelReason.UNHEALTHY;
+            case Verdict.DRAINED -> CancelReason.DRAINED;
             default -> CancelReason.UNCONFIRMED;
         };
     }

@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
-import java.util.function.Supplier;
 
 /** {@code kv mirror}: keeps the keys under a prefix as files, and checks and reloads each version. */
 public final class KvMirrorCommand implements Command {
@@ -90,7 +89,7 @@ public final class KvMirrorCommand implements Command {
     private int mirror(String prefix, Path directory, Terminal terminal)
             throws ClientException, IOException, InterruptedException {
         Permissions permissions = Permissions.parse(perms.get());
-        Supplier<ConsulClient> agent = requests.connectRereadingToken(terminal);
+        ConsulClient agent = requests.connectRereadingToken(terminal);
         try (Versions versions = new Versions(directory, permissions);
                 OwnedTimers timers = new SleepingTimers("mirror-timers")) {
             MirrorLog log = new MirrorLog(terminal);

@@ -14,11 +14,9 @@ import dev.praetor.model.report.ConfigReport;
 import dev.praetor.model.report.ConfigReportCodec;
 import dev.praetor.model.wire.JsonWriter;
 import java.time.Duration;
-import java.util.function.Supplier;
 
 /** The mirror's requests. Each has a timeout, so that a silent agent cannot keep a canary on its candidate. */
-record MirrorClient(
-        Supplier<ConsulClient> agent, ScopedRequests requests, Terminal terminal, Timers timers, Subject subject) {
+record MirrorClient(ConsulClient agent, ScopedRequests requests, Terminal terminal, Timers timers, Subject subject) {
 
     /** The time for a read, apart from its wait. */
     static final Duration READ_TIMEOUT = Duration.ofSeconds(30);
@@ -64,8 +62,7 @@ record MirrorClient(
                 result.reportStatus(),
                 result.reason(),
                 revision.header());
-        agent.get()
-                .withTimeout(timers, REPORT_TIMEOUT)
+        agent.withTimeout(timers, REPORT_TIMEOUT)
                 .put(
                         requests.target(ConfigReport.PATH, terminal),
                         JsonWriter.encode(report.withShortReason(), ConfigReportCodec.INSTANCE))
@@ -80,11 +77,11 @@ record MirrorClient(
                 .with("service-id", subject.serviceId())
                 .with("prefix", subject.prefix())
                 .withIfSet("node", subject.node());
-        agent.get().withTimeout(timers, REPORT_TIMEOUT).delete(target).requireSuccess();
+        agent.withTimeout(timers, REPORT_TIMEOUT).delete(target).requireSuccess();
     }
 
     private Read read(Target target, Duration timeout) throws ClientException {
-        ConsulClient client = agent.get().withTimeout(timers, timeout);
+        ConsulClient client = agent.withTimeout(timers, timeout);
         AgentResponse response = client.get(target.with("recurse", ""));
         StoredKeys keys = StoredKeys.of(response, client, subject.prefix(), this::key);
         return new Read(keys, new Revision(keys.index(), response.headers().getOrDefault("x-praetor-candidate", "")));

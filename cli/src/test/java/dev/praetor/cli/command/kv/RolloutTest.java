@@ -13,6 +13,8 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +33,7 @@ final class RolloutTest {
         APPLIES(Result.WORKS),
         NEEDS_RESTART(Result.WORKS),
         LEAVES(Result.WORKS),
+        IS_DRAINED_AND_STOPS(Result.WORKS),
         JOINS(Result.WORKS),
         STAYS_CRITICAL(Result.WORKS),
         REJECTS_WHILE_CRITICAL(Result.WORKS),
@@ -41,6 +44,8 @@ final class RolloutTest {
         STAYS_STUCK(Result.STAYS),
         REJECTS(Result.UNDONE),
         HANGS(Result.UNDONE),
+        REJECTS_WHILE_DRAINED(Result.UNDONE),
+        FAILS_AND_IS_DRAINED(Result.UNDONE),
         FAILS_CHECK(Result.UNDONE);
 
         final Result result;
@@ -66,6 +71,10 @@ final class RolloutTest {
                 case REJECTS_WHILE_CRITICAL -> Stream.of(report(id, WRITTEN, "rejected", "critical", false));
                 case IS_FOUND_STOPPED -> Stream.of(stopped(id, WRITTEN, soon ? "passing" : "critical"));
                 case LEAVES -> Stream.of();
+                case IS_DRAINED_AND_STOPS ->
+                    Stream.of(TrialTest.drained(second == moment ? applied(id, OLD) : critical(id, OLD), false));
+                case REJECTS_WHILE_DRAINED -> Stream.of(TrialTest.drained(rejected(id, WRITTEN), false));
+                case FAILS_AND_IS_DRAINED -> Stream.of(TrialTest.drained(critical(id, WRITTEN), true));
                 case JOINS -> Stream.of(soon ? critical(id, WRITTEN) : applied(id, WRITTEN));
                 case STAYS_CRITICAL, STAYS_STUCK, HANGS -> at(id, -1, moment);
                 case KEEPS_REJECTING, REJECTS -> Stream.of(rejected(id, WRITTEN));
@@ -196,7 +205,7 @@ final class RolloutTest {
     }
 
     @Test
-    void oneInstanceMayDrainButTwoFailAtOnce() {
+    void oneInstanceMayShutDownButTwoFailAtOnce() {
         Rollout drains = start(0, applied("a", OLD), applied("b", OLD));
         assertThat(step(drains, 1, critical("a", OLD), applied("b", WRITTEN))).isEqualTo(Result.UNDECIDED);
         assertThat(step(drains, 31, applied("b", WRITTEN))).isEqualTo(Result.WORKS);
@@ -282,8 +291,9 @@ final class RolloutTest {
 
     @Test
     void aCanaryOfAnotherJobIsAwaitedButNotBlamed() {
-        InstanceReport borrowed = new InstanceReport(
-                "node", "a", "shop", "shop/", LATER, "rejected", "", "critical", false, LATER, "other", 0, 0, "", null);
+        InstanceReport borrowed = InstanceReportBuilder.from(report("a", LATER, "rejected", "critical", false))
+                .candidate("other")
+                .build();
         for (boolean returns : List.of(true, false)) {
             Rollout rollout = start(0, applied("a", OLD), applied("b", OLD));
             assertThat(step(rollout, 1, borrowed, applied("b", WRITTEN))).isEqualTo(Result.UNDECIDED);
@@ -392,6 +402,76 @@ final class RolloutTest {
                             .toArray(InstanceReport[]::new));
         }
         assertThat(second + " " + result).as(story).isEqualTo(expected);
+    }
+
+    /**
+     * Each word is an instance that applies the change at once, and each character is ten seconds. The last one lasts.
+     *
+     * <pre>
+     * +  passing      d  drained                                   .  no report
+     * -  critical     D  drained and critical                      r  critical, as a new registration
+     *                 F  drained, and known to have failed before  o  drained, as release 0.8 lists it
+     * </pre>
+     */
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+        one is drained,                       +d +,       0, 30 WORKS drained applied
+        two are drained and stop,             +dD +D +,   0, 30 WORKS drained drained applied
+        an older agent,                       +o +,       0, 30 WORKS drained applied
+        the others fail,                      +d +- +-,   0, 10 UNDONE drained critical critical
+        the last one fails,                   +d +-,      0, 10 UNDONE drained critical
+        drained because it fails,             +-D +,      0, 30 UNDONE critical applied
+        the same between two readings,        +F +,       0, 30 UNDONE critical applied
+        the same while it may be restarting,  -D +,       0, 42 UNDONE critical applied
+        returns and recovers,                 +D-+ +,     0, 60 WORKS applied applied
+        returns and stays critical,           +D- +,      0, 80 UNDONE critical applied
+        the only one is drained,              +d,         0, 30 STAYS drained
+        the only one is drained and fails,    +dD,        0, 60 UNDONE drained
+        one is drained and the other leaves,  +d +.,      0, 30 STAYS drained applied
+        too few remain,                       +D +,       2, 30 STAYS drained applied
+        a restore hides no failure,           +.- +.- +., 0, 50 UNDONE critical critical applied
+        a replacement is still starting,      +.r +,      0, 30 WORKS applied
+        """)
+    void blamesOnlyTheFailuresThatNoOperatorExplains(String story, String health, int minInstances, String expected) {
+        List<String> instances = List.of(health.split(" "));
+        Rollout rollout = start(
+                minInstances,
+                IntStream.range(0, instances.size())
+                        .mapToObj(number -> inState(applied("i" + number, OLD), '+'))
+                        .toArray(InstanceReport[]::new));
+        int second = -1;
+        Result result = Result.UNDECIDED;
+        while (result == Result.UNDECIDED && second < WAIT + OBSERVE) {
+            second++;
+            List<InstanceReport> reports = new ArrayList<>();
+            for (int number = 0; number < instances.size(); number++) {
+                String states = instances.get(number);
+                char state = states.charAt(Math.min(second / 10, states.length() - 1));
+                if (state != '.') {
+                    reports.add(inState(applied("i" + number, WRITTEN), state));
+                }
+            }
+            result = step(rollout, second, reports.toArray(InstanceReport[]::new));
+        }
+        String verdicts = rollout.verdicts().stream().map(Verdict::status).collect(Collectors.joining(" "));
+        assertThat(second + " " + result + " " + verdicts).as(story).isEqualTo(expected);
+    }
+
+    private static InstanceReport inState(InstanceReport report, char state) {
+        InstanceReport own = TrialTest.checked(
+                InstanceReportBuilder.from(report)
+                        .health("+do".indexOf(state) >= 0 ? "passing" : "critical")
+                        .registrationIndex(state == 'r' ? LATER : 1)
+                        .build(),
+                10);
+        return switch (state) {
+            case 'd', 'D', 'F' -> TrialTest.drained(own, state == 'F');
+            case 'o' ->
+                InstanceReportBuilder.from(TrialTest.drained(own, false))
+                        .drain(null)
+                        .build();
+            default -> own;
+        };
     }
 
     @Test

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.praetor.cli.client.ClientException;
+import dev.praetor.model.candidate.CancelReason;
 import dev.praetor.model.report.ConfigReport;
 import dev.praetor.model.report.InstanceChecks;
+import dev.praetor.model.report.InstanceDrain;
 import dev.praetor.model.report.InstanceReport;
 import dev.praetor.model.report.InstanceReportBuilder;
 import java.time.Duration;
@@ -39,7 +41,9 @@ final class TrialTest {
                 0,
                 0,
                 "",
-                null);
+                null,
+                null,
+                0);
     }
 
     /** Gives an instance one check, which has the report's health. */
@@ -48,6 +52,16 @@ final class TrialTest {
         return InstanceReportBuilder.from(report)
                 .checks(new InstanceChecks(1, Duration.ofSeconds(delaySeconds), false, warning))
                 .criticalCheck(report.health().equals("critical") ? "up" : "")
+                .build();
+    }
+
+    /** Drains an instance, whose health so far is that of its own check. */
+    static InstanceReport drained(InstanceReport report, boolean afterFailure) {
+        String id = "_service_maintenance:" + report.serviceId();
+        return InstanceReportBuilder.from(report)
+                .health("critical")
+                .criticalCheck(report.health().equals("critical") ? "up" : id)
+                .drain(new InstanceDrain(id, 15, "new disk", afterFailure))
                 .build();
     }
 
@@ -123,6 +137,31 @@ final class TrialTest {
                             second < moment ? trying("a1", second) : report(id, candidate, status, health, second)))
                     .isEqualTo(moment + " " + verdict + " fails");
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+        applied,  ,                   passing,  after no failure, drained,  DRAINED
+        applied,  ,                   critical, after no failure, drained,  DRAINED
+        applied,  ,                   critical, after a failure,  critical, UNHEALTHY
+        rejected, no such host,       passing,  after no failure, rejected, REJECTED
+        rejected, the mirror stopped, passing,  ,                 left,     UNCONFIRMED
+        """)
+    void aDeliberateActionInterruptsATrialButHidesNoFailure(
+            String status, String reason, String health, String drain, String verdict, CancelReason recorded)
+            throws ClientException {
+        Trial trial = new Trial("ours", choose("1", stored("a1")), _ -> true, limits, ended::get);
+        trial.update(List.of(trying("a1", 1)), Duration.ofSeconds(1));
+        InstanceReport report = InstanceReportBuilder.from(report("a1", "ours", status, health, 2))
+                .reason(reason == null ? "" : reason)
+                .build();
+        trial.update(
+                List.of(drain == null ? report : drained(report, drain.equals("after a failure"))),
+                Duration.ofSeconds(10));
+
+        assertThat(trial.failure()).isNotNull();
+        assertThat(trial.verdicts()).extracting(Verdict::status).containsExactly(verdict);
+        assertThat(trial.cancelReason()).isEqualTo(recorded);
     }
 
     @Test

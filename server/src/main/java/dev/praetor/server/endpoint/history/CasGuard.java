@@ -4,6 +4,7 @@ import dev.praetor.base.go.GoQuote;
 import dev.praetor.model.history.HistoryException;
 import dev.praetor.model.history.HistoryRecord;
 import dev.praetor.model.history.RollbackRequest;
+import dev.praetor.model.kv.SyncRequest;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.server.journal.JournalView;
 import dev.praetor.server.journal.Range;
@@ -51,7 +52,7 @@ final class CasGuard {
 
     static void requireNoRestore(JournalView view, @Unsigned long cas, String outcome) {
         if (cas < view.state().floor()) {
-            throw HistoryException.conflict(outcome + ": a snapshot was restored after cas index " + cas);
+            throw HistoryException.conflict(outcome + SyncRequest.RESTORED_AFTER + cas);
         }
     }
 

@@ -23,12 +23,17 @@ public final class ReportModule implements ServerModule {
                 enabled,
                 new ReportApply(context.proposals(), context.consensus(), context::isEnabled));
         registry.method(ConfigReportMethods.LIST, enabled, (request, permissions) -> {
+            boolean byName = !request.node().isEmpty() || !request.serviceId().isEmpty();
+            boolean unreported = request.unreported() && !byName && !request.onlyRejected();
             ListReports query = new ListReports(
-                    request.prefix(), request.isKey(), request.node(), request.serviceId(), request.onlyRejected());
+                    request.prefix(),
+                    request.isKey(),
+                    request.node(),
+                    request.serviceId(),
+                    request.onlyRejected(),
+                    unreported);
             // Selecting by name would tell whose report a redacted one is.
-            boolean redacted = request.redacted()
-                    && request.node().isEmpty()
-                    && request.serviceId().isEmpty();
+            boolean redacted = request.redacted() && !byName && !unreported;
             return context.watches()
                     .read(
                             Read.listing(query, IndexedReports::new)

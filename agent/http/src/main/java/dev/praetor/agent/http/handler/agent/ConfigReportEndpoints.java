@@ -40,7 +40,7 @@ record ConfigReportEndpoints(LocalApi local) {
 
     void register(Routes routes) {
         routes.get(ConfigReport.PATH, "List which instances applied or rejected their configuration")
-                .query(BLOCKING, "prefix=PREFIX key=KEY node=NODE service-id=ID redacted rejected")
+                .query(BLOCKING, "prefix=PREFIX key=KEY node=NODE service-id=ID redacted rejected unreported")
                 .returns(InstanceReport[].class)
                 .handler(AclGuard.delegating(this::list));
         routes.put(ConfigReport.PATH, "Report that an instance applied or rejected its configuration")
@@ -71,6 +71,7 @@ record ConfigReportEndpoints(LocalApi local) {
                 parameters.text("service-id"),
                 parameters.has("redacted"),
                 parameters.has("rejected"),
+                parameters.has("unreported"),
                 common.options(request));
         return call(ConfigReportMethods.LIST, query, request)
                 .map(found -> Response.json(JsonLists.encode(
@@ -152,6 +153,7 @@ record ConfigReportEndpoints(LocalApi local) {
                 false,
                 report.node(),
                 report.serviceId(),
+                false,
                 false,
                 false,
                 local.parameters().options(request));
