@@ -157,7 +157,10 @@ public final class JRaftConsensus implements Consensus {
         meta.campaignOnlyIf(() -> repair.isIntact() && peers.isConfigured());
         RaftTransport transport = new FilteredTransport(
                 network,
-                kind -> generation.allows(kind, System.nanoTime()) && repair.allows(kind) && peers.isConfigured());
+                (_, kind) -> generation.allows(kind, System.nanoTime()) && repair.allows(kind) && peers.isConfigured()
+                        ? ""
+                        : "the server is being repaired, or is checking for or taking part in a recovery from lost"
+                                + " quorum");
         bootstrapVoters = files.isNew()
                 ? settings.initialMembers().stream().map(Member::id).toList()
                 : List.of();

@@ -1,6 +1,7 @@
 package dev.praetor.migration.standby;
 
 import dev.praetor.gossip.cluster.PraetorTag;
+import dev.praetor.server.members.OldServers;
 import dev.praetor.server.members.ServerMember;
 import dev.praetor.server.members.ServerRule;
 
@@ -8,7 +9,7 @@ import dev.praetor.server.members.ServerRule;
 record BesideConsul() implements ServerRule {
     @Override
     public String rejectionReason(ServerMember server) {
-        return ignores(server) ? "it is not a Praetor server" : "";
+        return ignores(server) ? "it is not a Praetor server" : OldServers.rejection(server);
     }
 
     @Override

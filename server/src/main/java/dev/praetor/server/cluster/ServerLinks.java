@@ -38,6 +38,11 @@ public record ServerLinks(
         @Nullable
         ServerAddress server(String nodeId);
 
+        /** Returns why a server must not take part in Raft, or an empty string. Called for every Raft message. */
+        default String rejection(String nodeId) {
+            return "";
+        }
+
         /** Returns whether a known server has this address. */
         default boolean hasServerAt(InetAddress address) {
             return false;

@@ -26,6 +26,7 @@ public final class LanServers implements ServerLinks.Directory, PoolListener {
     private final String datacenter;
     private final Supplier<List<Member>> members;
     private volatile Map<String, ServerMember> byId = Map.of();
+    private volatile Map<String, String> rejections = Map.of();
 
     /**
      * @param members supplies the pool's current members
@@ -60,6 +61,11 @@ public final class LanServers implements ServerLinks.Directory, PoolListener {
                 found.merge(server.id(), server, LanServers::preferAlive);
             }
         }
+        Map<String, String> old = new HashMap<>();
+        found.forEach((id, server) -> old.put(id, OldServers.rejection(server)));
+        old.values().removeIf(String::isEmpty);
+        // First, so that an old server never has an address without a rejection.
+        rejections = Map.copyOf(old);
         byId = Map.copyOf(found);
     }
 
@@ -75,6 +81,11 @@ public final class LanServers implements ServerLinks.Directory, PoolListener {
     public @Nullable ServerAddress server(String nodeId) {
         ServerMember server = byId.get(nodeId);
         return server == null ? null : server.rpcAddress();
+    }
+
+    @Override
+    public String rejection(String nodeId) {
+        return rejections.getOrDefault(nodeId, "");
     }
 
     @Override

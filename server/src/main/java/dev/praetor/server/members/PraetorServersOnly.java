@@ -21,7 +21,7 @@ public record PraetorServersOnly(Pools pools, String datacenter) implements Serv
         List<Member> members = pools.members();
         List<ServerMember> foreign = ForeignServers.among(members, datacenter);
         return foreign.isEmpty() || ForeignServers.areIgnored(members, datacenter)
-                ? ""
+                ? OldServers.rejection(server)
                 : "server " + foreign.getFirst().name() + " of this datacenter is not a Praetor server";
     }
 }

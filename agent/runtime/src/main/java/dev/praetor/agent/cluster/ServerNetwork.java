@@ -6,6 +6,7 @@ import dev.praetor.base.go.GoAddress;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.consensus.jraft.net.NetworkTransport;
 import dev.praetor.consensus.jraft.net.PortDialer;
+import dev.praetor.consensus.jraft.rpc.FilteredTransport;
 import dev.praetor.consensus.jraft.rpc.MeasuredTransport;
 import dev.praetor.rpc.CallHandler;
 import dev.praetor.rpc.ChannelTakeover;
@@ -23,6 +24,7 @@ import dev.praetor.rpc.port.PortLimits;
 import dev.praetor.rpc.port.PortServices;
 import dev.praetor.rpc.port.ServerPort;
 import dev.praetor.server.cluster.ServerLinks;
+import dev.praetor.server.members.OldServers;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.concurrent.Executor;
@@ -85,7 +87,7 @@ public final class ServerNetwork implements AutoCloseable {
                 connectionPool,
                 new SnapshotDialer(dialer)::open,
                 servers,
-                raft == null ? null : new MeasuredTransport(raft, metrics),
+                raft == null ? null : new FilteredTransport(new MeasuredTransport(raft, metrics), new OldServers(servers)),
                 this::hasHandshakeBacklog);
     }
 

@@ -7,22 +7,28 @@ import java.util.function.Predicate;
 /**
  * Fails the requests that a member must not send or handle at the moment. Thread-safe.
  *
- * @param allowed tested for every request in either direction
+ * @param rule consulted for every request in either direction
  */
-public record FilteredTransport(RaftTransport next, Predicate<RaftMessage> allowed) implements RaftTransport {
-    private static final String REASON =
-            "the server is being repaired, or is checking for or taking part in a recovery from lost quorum";
+public record FilteredTransport(RaftTransport next, Rule rule) implements RaftTransport {
+
+    /** Thread-safe and non-blocking. */
+    @FunctionalInterface
+    public interface Rule {
+        /** Returns why a request to or from a peer must fail, or an empty string. */
+        String rejection(String peer, RaftMessage kind);
+    }
 
     @Override
     public Registration serve(String memberId, ClusterIdentity identity, Handler handler) {
         return next.serve(memberId, identity, new Handler() {
             @Override
             public void handle(String from, RaftMessage kind, byte[] request, Consumer<byte[]> response) {
-                if (allowed.test(kind)) {
+                String reason = rule.rejection(from, kind);
+                if (reason.isEmpty()) {
                     handler.handle(from, kind, request, response);
                     return;
                 }
-                response.accept(ResponseEncoding.busy(REASON));
+                response.accept(ResponseEncoding.busy(reason));
             }
 
             @Override
@@ -35,12 +41,13 @@ public record FilteredTransport(RaftTransport next, Predicate<RaftMessage> allow
     @Override
     public void send(
             String from, String to, RaftMessage kind, byte[] request, Duration timeout, ResponseCallback response) {
-        if (allowed.test(kind)) {
+        String reason = rule.rejection(to, kind);
+        if (reason.isEmpty()) {
             next.send(from, to, kind, request, timeout, response);
             return;
         }
         // JRaft sends under its lock, and its callbacks expect another thread.
-        Thread.startVirtualThread(() -> response.failed(REASON, false));
+        Thread.startVirtualThread(() -> response.failed(reason, false));
     }
 
     @Override

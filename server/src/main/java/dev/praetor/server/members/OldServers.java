@@ -1,0 +1,48 @@
+package dev.praetor.server.members;
+
+import dev.praetor.consensus.jraft.rpc.FilteredTransport;
+import dev.praetor.consensus.jraft.rpc.RaftMessage;
+import dev.praetor.gossip.cluster.PraetorTag;
+import dev.praetor.server.cluster.ServerLinks;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Refuses the servers that are older than the previous release, which could not apply this release's log. They are not
+ * added to the cluster, and those that are members get no Raft messages. So the first server of an upgrade that skips a
+ * release finds no leader and logs why, while the others keep their quorum. Thread-safe.
+ *
+ * <p>A server's release comes from gossip, and an unknown release is accepted. That leaves no gap, because the same
+ * gossip entry supplies the address that Raft dials: a leader cannot reach a server whose release it does not know.
+ */
+public final class OldServers implements FilteredTransport.Rule {
+
+    private static final Logger LOG = LoggerFactory.getLogger("agent.server");
+
+    private final ServerLinks.Directory servers;
+    private final Set<String> logged = ConcurrentHashMap.newKeySet();
+
+    public OldServers(ServerLinks.Directory servers) {
+        this.servers = servers;
+    }
+
+    /** Returns why a server is too old, or an empty string if it is not. */
+    public static String rejection(ServerMember server) {
+        return PraetorTag.isBefore080(server.member())
+                ? "server " + server.name() + " runs a release before 0.8.0, which cannot share a cluster with this"
+                        + " one; upgrade every server to 0.8.0 first (see"
+                        + " docs/operate/upgrades/upgrade.md#upgrade-from-an-older-release)"
+                : "";
+    }
+
+    @Override
+    public String rejection(String peer, RaftMessage kind) {
+        String reason = servers.rejection(peer);
+        if (!reason.isEmpty() && logged.add(peer)) {
+            LOG.atError().addKeyValue("reason", reason).log("refusing Raft messages to and from a server");
+        }
+        return reason;
+    }
+}
