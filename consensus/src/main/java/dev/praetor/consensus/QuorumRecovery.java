@@ -51,14 +51,6 @@ public interface QuorumRecovery {
     /** Stops this member until an operator intervenes, because the cluster was recovered without it. Blocks. */
     void retire(String newerCluster);
 
-    /**
-     * Makes another server unable to ever win an election, if it belongs to an earlier generation of this cluster. This
-     * is for releases that do not retire themselves.
-     *
-     * @return whether the server was fenced
-     */
-    Reply<Boolean> fence(String id);
-
     /** Keeps this member from voting and campaigning until {@link #resume}. Does not block. */
     void suspendElections();
 

@@ -3,9 +3,7 @@ package dev.praetor.consensus.jraft;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.core.StepDown;
 import com.alipay.sofa.jraft.core.Voters;
-import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.CommandCodec;
 import dev.praetor.consensus.Consensus;
@@ -17,9 +15,7 @@ import dev.praetor.consensus.QuorumRecovery;
 import dev.praetor.consensus.RaftStats;
 import dev.praetor.consensus.jraft.rpc.ClusterIdentity;
 import dev.praetor.consensus.jraft.rpc.Peers;
-import dev.praetor.consensus.jraft.rpc.RaftMessage;
 import dev.praetor.consensus.jraft.rpc.RaftTransport;
-import dev.praetor.consensus.jraft.storage.RecoveryFiles;
 import dev.praetor.consensus.jraft.storage.Remedies;
 import dev.praetor.model.recovery.ClusterIds;
 import dev.praetor.model.recovery.ForcedPeers;
@@ -272,32 +268,6 @@ final class JRaftRecovery implements QuorumRecovery {
     @Override
     public synchronized void retire(String newerCluster) {
         generation.retire(newerCluster);
-    }
-
-    /**
-     * Sends a vote request with the highest possible term. The server stores that term, and steps down if it leads. The
-     * request names the server itself as the candidate, because JRaft ignores candidates outside its configuration.
-     */
-    @Override
-    public Reply<Boolean> fence(String id) {
-        String peer = Peers.peer(id).toString();
-        RequestVoteRequest request = RequestVoteRequest.newBuilder()
-                .setGroupId(node.getGroupId())
-                .setServerId(peer)
-                .setPeerId(peer)
-                .setPreVote(false)
-                .setTerm(RecoveryFiles.FENCED_TERM)
-                .setLastLogTerm(0)
-                .setLastLogIndex(0)
-                .build();
-        PendingReply<Boolean> reply = new PendingReply<>();
-        transport.sendToOutsider(
-                id,
-                other -> ClusterIds.supersedes(cluster.name(), other),
-                RaftMessage.VOTE,
-                request.toByteArray(),
-                reply::succeed);
-        return reply;
     }
 
     @Override

@@ -18,8 +18,6 @@ public record Release(String name, String executable) {
     /** The latest release. Update it after each release. */
     private static final String PREVIOUS = "107be3b";
 
-    private static final String BEFORE_RECOVERY = "68434f4";
-    private static final String FIRST = "8fc7e26";
     private static final Duration BUILD_TIMEOUT = Duration.ofMinutes(15);
 
     /** The exit status of {@code build-release} when the checkout has no git history for the commit. */
@@ -37,11 +35,6 @@ public record Release(String name, String executable) {
         return build(System.getProperty("praetor.upgrade.from", PREVIOUS), workingDirectory);
     }
 
-    /** Builds the last release that does not check for a recovery from lost quorum. */
-    static Release beforeRecovery(Path workingDirectory) {
-        return build(BEFORE_RECOVERY, workingDirectory);
-    }
-
     private static Release build(String commit, Path workingDirectory) {
         Path script = Executable.root().resolve("interop/upgrade/build-release");
         ExternalProgram.Result build = ExternalProgram.runToExit(
@@ -52,13 +45,5 @@ public record Release(String name, String executable) {
         Path directory = Path.of(build.assertSuccess().lines().toList().getLast());
         return new Release(
                 directory.getFileName().toString(), directory.resolve("praetor").toString());
-    }
-
-    /**
-     * Returns whether this is the first release. It has no ACLs, config entries or prepared queries, and cannot read
-     * the Raft snapshots of later releases.
-     */
-    boolean isFirst() {
-        return name.startsWith(FIRST);
     }
 }

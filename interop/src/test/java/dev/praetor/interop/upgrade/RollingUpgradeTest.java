@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.function.Supplier;
 import org.awaitility.core.ConditionFactory;
@@ -93,12 +94,10 @@ final class RollingUpgradeTest {
         step("comparing one new server with two old ones");
         compareReplicas(first, comparable ? List.of(second, last) : List.of());
 
-        if (!previous.isFirst()) {
-            step("an old follower installs a snapshot from a new leader");
-            transferLeadership(first);
-            restartBehindSnapshot(second, previous);
-            assertFeatures(previousFeatures, first.agent(), client);
-        }
+        step("an old follower installs a snapshot from a new leader");
+        transferLeadership(first);
+        restartBehindSnapshot(second, previous);
+        assertFeatures(previousFeatures, first.agent(), client);
 
         step("upgrading the other servers");
         restart(second, current);
@@ -116,11 +115,6 @@ final class RollingUpgradeTest {
         assertNothingIsLost();
         compareReplicas(first, servers);
 
-        if (previous.isFirst()) {
-            step("no downgrade: the first release cannot read later Raft snapshots");
-            assertKeyExpires();
-            return;
-        }
         step("downgrading all servers");
         awaitSnapshotOnEveryServer();
         for (Server server : servers) {
@@ -201,7 +195,7 @@ final class RollingUpgradeTest {
     /** Starts three old servers and a new client agent. */
     private void startCluster() {
         step("starting three servers of " + previous.name() + " in " + directory);
-        flags.add("-hcl=" + RAFT + (previous.isFirst() ? "" : ACLS));
+        flags.add("-hcl=" + RAFT + ACLS);
         for (String name : List.of("s1", "s2", "s3")) {
             Server server = new Server(name, directory);
             servers.add(server);
@@ -217,7 +211,7 @@ final class RollingUpgradeTest {
 
         List<Supplier<TestAgent>> agents = new ArrayList<>(List.of(() -> client));
         servers.forEach(server -> agents.add(server::agent));
-        workload = new Workload(WriteKind.supportedBy(previous), agents);
+        workload = new Workload(EnumSet.allOf(WriteKind.class), agents);
         resources.add(workload);
         awaitWrites();
     }

@@ -4,8 +4,6 @@ import dev.praetor.interop.agent.TestAgent;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
-import java.util.EnumSet;
-import java.util.Set;
 
 /** The writes that run during an upgrade. Add one for each new kind of stored state that is not gated. */
 enum WriteKind {
@@ -22,10 +20,6 @@ enum WriteKind {
 
     WriteKind(String listPath) {
         this.listPath = listPath;
-    }
-
-    static Set<WriteKind> supportedBy(Release release) {
-        return release.isFirst() ? EnumSet.range(KEY, SESSION) : EnumSet.allOf(WriteKind.class);
     }
 
     /** Returns the request that lists all objects of this kind from the state of the server that receives it. */

@@ -67,7 +67,7 @@ final class FederationCheck {
 
     /** Skips the servers that did not respond to the survey, which other checks report. */
     static List<Observation> findings(ServerContext context, List<Route> routes, StatusSurvey survey) {
-        Set<String> responding = new HashSet<>(survey.outdated());
+        Set<String> responding = new HashSet<>();
         survey.statuses().forEach(status -> responding.add(status.id()));
         Set<String> reached = routes.stream()
                 .filter(route -> route.error().isEmpty())

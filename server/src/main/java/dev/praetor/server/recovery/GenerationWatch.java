@@ -1,6 +1,5 @@
 package dev.praetor.server.recovery;
 
-import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.QuorumRecovery;
 import dev.praetor.consensus.SerialLoop;
@@ -35,8 +34,6 @@ import org.slf4j.LoggerFactory;
  * <p>Rejoining and retiring are permanent, so they need a status from a recovered server's RPC port. If only gossip
  * reports a recovery, a returning server stays isolated until that is confirmed or disproved. Any member can forge a
  * tag, so a server that has since had a leader ignores such reports.
- *
- * <p>In a recovered cluster it also fences returning servers whose release lacks this check.
  *
  * <p>Thread-safe. Checks run one at a time on a virtual thread.
  */
@@ -197,8 +194,6 @@ final class GenerationWatch implements PoolListener {
         Set<String> silent = new TreeSet<>(peers);
         survey.statuses().forEach(status -> suspects.remove(status.id()));
         survey.statuses().forEach(status -> silent.remove(status.id()));
-        silent.removeAll(survey.outdated());
-        survey.outdated().stream().filter(suspects::remove).forEach(this::fence);
         boolean allResponded = silent.isEmpty();
         boolean rejoined = !raft.position().cluster().equals(cluster);
         if (searching && !rejoined) {
@@ -260,7 +255,7 @@ final class GenerationWatch implements PoolListener {
         long started = System.nanoTime();
         StatusSurvey first = servers.survey(ids, RecoveryCoordinator.SURVEY_TIMEOUT, decisive);
         Duration remaining = RecoveryCoordinator.SURVEY_TIMEOUT.minusNanos(System.nanoTime() - started);
-        boolean conclusive = first.reports().size() + first.outdated().size() == ids.size()
+        boolean conclusive = first.reports().size()  == ids.size()
                 || first.statuses().stream()
                         .anyMatch(status -> ClusterIds.supersedes(status.raft().cluster(), cluster));
         if (conclusive || remaining.compareTo(QUICK_RETRY.multipliedBy(10)) < 0) {
@@ -270,14 +265,14 @@ final class GenerationWatch implements PoolListener {
         return servers.survey(ids, remaining, decisive);
     }
 
-    /** Returns the live servers that gossip a later generation, or that may be of an earlier release and generation. */
+    /** Returns the live servers that gossip another generation. */
     private Set<String> suspects(String cluster) {
         Set<String> ids = new TreeSet<>();
         for (ServerMember server : servers.alive()) {
             String tag = server.member().tag(RaftClusters.TAG);
             if (ClusterIds.supersedes(tag, cluster)
                     || ClusterIds.supersedes(cluster, tag)
-                    || (tag.isEmpty() && ClusterIds.generation(cluster) > 0)) {
+                    ) {
                 ids.add(server.id());
             }
         }
@@ -313,17 +308,6 @@ final class GenerationWatch implements PoolListener {
             closed = true;
             raft.retire(later);
         }
-    }
-
-    private void fence(String id) {
-        raft.fence(id).whenDone(outcome -> {
-            if (outcome instanceof Outcome.Success<Boolean>(Boolean fenced) && fenced) {
-                LOG.atError()
-                        .addKeyValue("server", servers.name(id))
-                        .log("a lost server of an earlier release returned after a recovery and was barred from"
-                                + " elections; stop it and empty its data directory");
-            }
-        });
     }
 
     private void retryLater() {

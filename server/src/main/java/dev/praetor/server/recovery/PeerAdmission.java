@@ -1,7 +1,6 @@
 package dev.praetor.server.recovery;
 
 import dev.praetor.base.reply.Reply;
-import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.recovery.RaftPosition;
 import dev.praetor.model.recovery.ServerStatus;
 import dev.praetor.model.request.DCSpecificRequestCodec;
@@ -22,10 +21,7 @@ record PeerAdmission(String self, StatusClient servers) {
             return Reply.done();
         }
         return servers.call(id, RecoveryMethods.STATUS, DCSpecificRequestCodec.ZERO, RecoveryCoordinator.SURVEY_TIMEOUT)
-                .then(status -> Reply.by(servers.executor(), servers::position).then(own -> check(id, own, status)))
-                // Old releases do not report a status.
-                .otherwise(
-                        cause -> ErrorCode.of(cause) == ErrorCode.UNKNOWN_METHOD ? Reply.done() : Reply.failed(cause));
+                .then(status -> Reply.by(servers.executor(), servers::position).then(own -> check(id, own, status)));
     }
 
     private Reply<Void> check(String id, RaftPosition own, ServerStatus other) {

@@ -71,10 +71,6 @@ final class RecoveryPlanner {
             }
         }
         for (String id : newest.peers()) {
-            if (survey.outdated().contains(id)) {
-                throw conflict("server " + names.apply(id)
-                        + " runs a release without this command; upgrade it, or stop it to give it up");
-            }
             if (survey.errors().containsKey(id)) {
                 throw conflict("server " + names.apply(id) + " responded with an error: "
                         + survey.errors().get(id));

@@ -178,9 +178,6 @@ record ServerChecks(
         survey.statuses()
                 .forEach(status -> nodes.computeIfAbsent(status.version(), _ -> new TreeSet<>())
                         .add(status.node()));
-        survey.outdated()
-                .forEach(id -> nodes.computeIfAbsent("an earlier release", _ -> new TreeSet<>())
-                        .add(names.apply(id)));
         if (nodes.size() <= 1) {
             return Observation.ok("versions", "All responding servers run " + String.join("", nodes.keySet()));
         }

@@ -8,7 +8,6 @@ import dev.praetor.consensus.Member;
 import dev.praetor.consensus.QuorumRecovery;
 import dev.praetor.consensus.RaftStats;
 import dev.praetor.model.doctor.DiskUsage;
-import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.recovery.RaftPosition;
 import dev.praetor.model.recovery.ServerStatus;
 import dev.praetor.model.request.DCSpecificRequestCodec;
@@ -144,7 +143,6 @@ final class StatusClient {
                     responses.add(new Response(id, outcome, context.clock().wallMillis())));
         }
         List<StatusSurvey.Report> reports = new ArrayList<>();
-        Set<String> outdated = new TreeSet<>();
         Map<String, String> errors = new TreeMap<>();
         for (int pending = ids.size(); pending > 0; pending--) {
             Response response = responses.poll(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
@@ -158,15 +156,10 @@ final class StatusClient {
                     break;
                 }
             } else if (response.outcome() instanceof Outcome.Failure<ServerStatus>(RemoteException remote)) {
-                String error = String.valueOf(remote.getMessage());
-                if (remote.code() == ErrorCode.UNKNOWN_METHOD) {
-                    outdated.add(response.id());
-                } else {
-                    errors.put(response.id(), error);
-                }
+                errors.put(response.id(), String.valueOf(remote.getMessage()));
             }
         }
-        return new StatusSurvey(reports, outdated, errors);
+        return new StatusSurvey(reports, errors);
     }
 
     /** Sends an RPC to another server. Does not block. */

@@ -11,10 +11,9 @@ import java.util.function.Predicate;
 /**
  * The responses of several servers to one round of status requests.
  *
- * @param outdated the IDs of the servers whose release does not report a status
- * @param errors the other errors that servers responded with, by ID
+ * @param errors the errors that servers responded with, by ID
  */
-record StatusSurvey(List<Report> reports, Set<String> outdated, Map<String, String> errors) {
+record StatusSurvey(List<Report> reports,  Map<String, String> errors) {
     /** A status, and this server's clock before and after the request, in milliseconds since the epoch. */
     record Report(ServerStatus status, long sentMillis, long receivedMillis) {}
 
@@ -27,8 +26,7 @@ record StatusSurvey(List<Report> reports, Set<String> outdated, Map<String, Stri
      * without a cluster ID adopts any, and one without a status may be a member.
      */
     Set<String> responding(String cluster) {
-        Set<String> ids = new TreeSet<>(outdated);
-        ids.addAll(errors.keySet());
+        Set<String> ids = new TreeSet<>(errors.keySet());
         statuses().stream()
                 .filter(status -> status.raft().cluster().isEmpty()
                         || status.raft().cluster().equals(cluster))

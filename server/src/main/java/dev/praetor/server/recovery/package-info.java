@@ -51,8 +51,7 @@
  * </pre>
  *
  * <p>Replacing a and b by c and d in the replica's log would leave their effects in its state forever. Once the
- * leader's log starts after 102, it can only send a snapshot, which replaces the whole state. This also keeps the
- * command that raises the index away from earlier releases, which do not know it.
+ * leader's log starts after 102, it can only send a snapshot, which replaces the whole state.
  *
  * <h2>{@code peers.json}</h2>
  *
@@ -80,9 +79,7 @@
  * </pre>
  *
  * <p>To <em>retire</em> is to exit and leave a marker that prevents starts, except into a repair that an operator
- * requests. Any member can forge gossip, so gossip alone never retires a server. Releases before 0.3.0 do not check, so
- * the recovered cluster <em>fences</em> them: it sends a vote request with the highest possible term. The server stores
- * that term, and no election can follow it.
+ * requests. Any member can forge gossip, so gossip alone never retires a server.
  *
  * <p>This protection is best effort. Lost servers that reach no agent with news of the recovery cannot tell it from an
  * ordinary outage, and do elect a leader. That is why the operator must keep them stopped.

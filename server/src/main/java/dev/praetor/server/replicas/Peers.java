@@ -4,7 +4,6 @@ import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.Member;
-import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.replicas.HashRequest;
 import dev.praetor.model.replicas.HashResponse;
 import dev.praetor.protocol.ReplicaMethods;
@@ -69,9 +68,7 @@ final class Peers {
                         response.id().equals(id) ? response : HashResponse.failed(id, "another server has its address"))
                 .otherwise(cause -> Reply.of(HashResponse.failed(
                         id,
-                        ErrorCode.of(cause) == ErrorCode.UNKNOWN_METHOD
-                                ? "it runs a release before 0.6.0"
-                                : "it did not respond: " + cause.getMessage())));
+                         "it did not respond: " + cause.getMessage())));
     }
 
     /** The requests to one server. Owned by the callback of the only request in flight. */

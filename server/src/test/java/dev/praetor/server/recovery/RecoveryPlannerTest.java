@@ -109,9 +109,6 @@ class RecoveryPlannerTest {
         survey.add("a", position(1, 1, "abcde", "", ""));
         survey.errors.put("b", "rate limit exceeded");
         assertConflict("server b responded with an error: rate limit exceeded");
-        survey.errors.clear();
-        survey.outdated.add("b");
-        assertConflict("server b runs a release without this command");
         survey.add("c", following("", "", ""));
         assertConflict("3 of 5 voters respond (a, b, c)");
     }

@@ -136,13 +136,6 @@ class ServerChecksTest {
     }
 
     @Test
-    void aServerWithoutAStatusRunsAnotherVersion() {
-        survey.outdated.add("b");
-
-        assertThat(level("versions")).isEqualTo("warn");
-    }
-
-    @Test
     void namesTheServersThatCouldNotContinueTheSchedule() {
         backups.add(new BackupReport("", Duration.ofSeconds(60), List.of(new BackupStatus("/a", NOW, ""))));
         reportBackup("b", false, new BackupReadiness(false, false, true, ""));

@@ -6,16 +6,13 @@ import dev.praetor.model.recovery.StorageReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /** Builds the result of a survey. Servers are named by single letters, and lists of them by strings. */
 final class Surveys {
     static final String CLUSTER = "8f14e45f-ceea-367a-9a36-dedd4bea2543";
 
     final List<StatusSurvey.Report> reports = new ArrayList<>();
-    final Set<String> outdated = new TreeSet<>();
     final Map<String, String> errors = new TreeMap<>();
 
     static RaftPosition position(long term, long index, String voters, String oldVoters, String nonVoters) {
@@ -42,6 +39,6 @@ final class Surveys {
     }
 
     StatusSurvey build() {
-        return new StatusSurvey(reports, outdated, errors);
+        return new StatusSurvey(reports,  errors);
     }
 }

@@ -1,6 +1,5 @@
 package dev.praetor.consensus.jraft.net;
 
-import com.alipay.sofa.jraft.rpc.RpcRequests.PingRequest;
 import dev.praetor.consensus.jraft.AddressBook;
 import dev.praetor.consensus.jraft.rpc.ClusterIdentity;
 import dev.praetor.consensus.jraft.rpc.RaftMessage;
@@ -25,7 +24,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,8 +35,6 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // nothing depends on the result of closing
 public final class NetworkTransport implements RaftTransport, AutoCloseable {
-
-    private static final Duration OUTSIDER_TIMEOUT = Duration.ofSeconds(3);
 
     private final String datacenter;
     private final AddressBook addresses;
@@ -187,47 +183,6 @@ public final class NetworkTransport implements RaftTransport, AutoCloseable {
         accepted.close();
         control.values().forEach(OutboundLane::disconnect);
         data.values().forEach(OutboundLane::disconnect);
-    }
-
-    /** Connects without a cluster ID, which every server accepts, and learns the server's ID from the handshake. */
-    @Override
-    public void sendToOutsider(
-            String to, Predicate<String> cluster, RaftMessage kind, byte[] request, Consumer<Boolean> delivered) {
-        LocalMember member = localMember;
-        if (member == null) {
-            delivered.accept(false);
-            return;
-        }
-        ClusterIdentity learned = new ClusterIdentity("", _ -> {});
-        Handshake handshake = new Handshake(member.handshake().memberId(), datacenter, learned);
-        OutboundLane lane =
-                new OutboundLane(to, Lane.CONTROL, loop(Lane.CONTROL), handshake, addresses, dialer, rejections);
-        Consumer<Boolean> finish = responded -> {
-            lane.close();
-            delivered.accept(responded);
-        };
-        byte[] ping = PingRequest.newBuilder().setSendTimestamp(0).build().toByteArray();
-        sendOn(lane, RaftMessage.PING, ping, responded -> {
-            if (responded && cluster.test(learned.name())) {
-                sendOn(lane, kind, request, finish);
-            } else {
-                finish.accept(false);
-            }
-        });
-    }
-
-    private static void sendOn(OutboundLane lane, RaftMessage kind, byte[] request, Consumer<Boolean> responded) {
-        lane.send(new Request(kind, request, System.nanoTime() + OUTSIDER_TIMEOUT.toNanos(), new ResponseCallback() {
-            @Override
-            public void received(byte[] response) {
-                responded.accept(true);
-            }
-
-            @Override
-            public void failed(String reason, boolean timedOut) {
-                responded.accept(false);
-            }
-        }));
     }
 
     /** Closes all inbound and outbound connections. Idempotent. */

@@ -2,7 +2,6 @@ package dev.praetor.consensus.jraft.rpc;
 
 import java.time.Duration;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 
 /**
  * Fails the requests that a member must not send or handle at the moment. Thread-safe.
@@ -73,11 +72,5 @@ public record FilteredTransport(RaftTransport next, Rule rule) implements RaftTr
     @Override
     public void disconnectAll() {
         next.disconnectAll();
-    }
-
-    @Override
-    public void sendToOutsider(
-            String to, Predicate<String> cluster, RaftMessage kind, byte[] request, Consumer<Boolean> delivered) {
-        next.sendToOutsider(to, cluster, kind, request, delivered);
     }
 }

@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
-import java.util.function.Predicate;
 
 /**
  * Wraps a transport to record metrics (metrics.md, {@code raft.replication.*} and {@code raft.rpc.*}). The leader
@@ -145,12 +144,6 @@ public final class MeasuredTransport implements RaftTransport {
     @Override
     public void disconnectAll() {
         transport.disconnectAll();
-    }
-
-    @Override
-    public void sendToOutsider(
-            String to, Predicate<String> cluster, RaftMessage kind, byte[] request, Consumer<Boolean> delivered) {
-        transport.sendToOutsider(to, cluster, kind, request, delivered);
     }
 
     @Override

@@ -3,7 +3,6 @@ package dev.praetor.consensus.jraft.rpc;
 import java.time.Duration;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 
 /**
  * Carries Raft messages between members, which are identified by their persistent IDs. The transport resolves addresses
@@ -79,14 +78,4 @@ public interface RaftTransport {
 
     /** Closes all connections, so that peers must present their cluster IDs again. */
     default void disconnectAll() {}
-
-    /**
-     * Sends one request to a server outside this member's cluster, if that server's cluster ID passes the test.
-     *
-     * @param delivered called once, on the transport's threads, with whether the server responded to the request
-     */
-    default void sendToOutsider(
-            String to, Predicate<String> cluster, RaftMessage kind, byte[] request, Consumer<Boolean> delivered) {
-        delivered.accept(false);
-    }
 }
