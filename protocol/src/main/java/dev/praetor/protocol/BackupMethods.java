@@ -10,8 +10,6 @@ import dev.praetor.model.backup.BackupReport;
 import dev.praetor.model.backup.BackupReportCodec;
 import dev.praetor.model.backup.BackupReportRequest;
 import dev.praetor.model.backup.BackupReportRequestCodec;
-import dev.praetor.model.backup.ScheduleOffer;
-import dev.praetor.model.backup.ScheduleOfferCodec;
 import dev.praetor.model.feature.Feature;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.DCSpecificRequestCodec;
@@ -39,19 +37,6 @@ public final class BackupMethods {
             RateClass.WRITE,
             Routing.write(),
             BackupReportRequestCodec.INSTANCE,
-            Codecs.BOOL);
-
-    /**
-     * Declines the schedule that a 0.4.0 server offers during a rolling upgrade, by returning false. Once upgraded, the
-     * server sends it with {@link SettingsMethods#OFFER}.
-     */
-    public static final Method<ScheduleOffer, Boolean> OFFER = new Method<>(
-            "Praetor.OfferBackups",
-            Feature.BACKUP_SCHEDULE,
-            PermissionRules.none(),
-            RateClass.WRITE,
-            Routing.open(_ -> ""),
-            ScheduleOfferCodec.INSTANCE,
             Codecs.BOOL);
 
     private BackupMethods() {}

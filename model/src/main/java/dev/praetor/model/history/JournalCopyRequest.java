@@ -13,7 +13,7 @@ import dev.praetor.model.wire.Unsigned;
  * @param applied the requesting server's index; the peer must have reached it, so that it knows the same erasures
  * @param through the highest index to return
  * @param after the cursor from the previous page; empty for the first page
- * @param acceptsEvictions whether the requesting server reads {@link JournalCopy#evicted}; false before 0.6.0
+ * @param acceptsEvictions always true; without it, 0.8.0 omits the records below its last eviction
  */
 @GoStruct("JournalCopyRequest")
 public record JournalCopyRequest(
@@ -25,11 +25,6 @@ public record JournalCopyRequest(
         String after,
         boolean acceptsEvictions)
         implements ServerClaim {
-
-    /** Returns this request as a server before 0.6.0 sends or decodes it. */
-    public JournalCopyRequest withoutEvictions() {
-        return new JournalCopyRequest(server, ticket, section, applied, through, after, false);
-    }
 
     @Override
     public String sender() {

@@ -43,7 +43,6 @@ public final class BackupModule implements ServerModule {
         registry.method(
                 BackupMethods.REPORT,
                 (request, _) -> report(context.proposals(), request.report()).map(_ -> Responses.unshared(true)));
-        registry.method(BackupMethods.OFFER, (_, _) -> Reply.of(Responses.unshared(false)));
         registry.beforeRaftStops(() -> stopped = true);
         this.context = context;
         task = registry.leaderTask(

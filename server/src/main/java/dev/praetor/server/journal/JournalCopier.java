@@ -63,8 +63,7 @@ public final class JournalCopier {
     /** Whether this server sent the request and awaits the response. */
     public boolean isPending(JournalCopyRequest request) {
         JournalCopyRequest sent = pending;
-        // A peer before 0.6.0 sends the request back without the field that it does not know.
-        return sent != null && (request.matches(sent) || request.matches(sent.withoutEvictions()));
+        return sent != null && request.matches(sent);
     }
 
     /**
@@ -90,8 +89,7 @@ public final class JournalCopier {
             throw new RpcException("this server has not reached index " + request.applied() + " yet");
         }
         Section section = Section.ALL.get(request.section());
-        SectionLog stored = view.manifest().section(section);
-        SectionLog log = request.acceptsEvictions() ? stored : stored.withoutEvictions();
+        SectionLog log = view.manifest().section(section);
         Range range = Range.of(log.floor, request.through(), true);
         PageBuilder builder = new PageBuilder(Integer.MAX_VALUE, PAGE_BYTES);
         view.scan(
@@ -102,9 +100,6 @@ public final class JournalCopier {
         boolean olderKeys = section == Section.KEYS && log.floor < request.through();
         List<EvictedKey> evicted =
                 olderKeys ? view.evictions().from(log.floor + 1).all() : List.of();
-        if (!request.acceptsEvictions() && !evicted.isEmpty()) {
-            throw new RpcException("records were evicted while this page was read");
-        }
         view.requireRecords(log.floor, List.of(section));
         JournalView.Page page = builder.build();
         Position next = page.next();

@@ -179,14 +179,13 @@ final class Manifest {
         out.int64(maxMillis);
         out.int64(term);
         out.int32(nextSegment);
-        sections.forEach(section -> section.withoutEvictions().write(out));
+        sections.forEach(section -> section.write(out));
         write(erasures, out);
         write(exclusions, out);
-        // Releases before 0.4.0 neither write nor read the rest.
+        // Releases before 0.4.0 did not write the rest.
         out.int64(millis);
         steps.write(out);
         if (section(Section.KEYS).evictions.newest() != null) {
-            // Releases before 0.6.0 do not read this part.
             section(Section.KEYS).writeEvictions(out);
         }
         return out.toByteArray();

@@ -1,6 +1,5 @@
 package dev.praetor.server.journal;
 
-import dev.praetor.model.history.EvictedKey;
 import dev.praetor.model.wire.MsgpackReader;
 import dev.praetor.model.wire.MsgpackWriter;
 import dev.praetor.model.wire.Unsigned;
@@ -58,24 +57,6 @@ final class SectionLog {
         evictions = evictions.from(index + 1);
     }
 
-    /**
-     * Returns this section as releases before 0.6.0 must see it. They assume that every record above the floor is
-     * there, so their floor is above all evicted records, and no copy from a peer may lower it.
-     *
-     * <p>Such a release does lower its floor after it has {@linkplain JournalWriter#shed shed} segments for disk space.
-     * The segments that may lack records therefore get a size of zero, so that it sheds all of them or none.
-     */
-    SectionLog withoutEvictions() {
-        SectionLog complete = copy();
-        EvictedKey newest = evictions.newest();
-        if (newest != null) {
-            complete.expire(newest.through(), newest.millis());
-            complete.evictions = Evictions.NONE;
-            complete.segments.replaceAll(each -> each.firstIndex() <= newest.through() ? each.withoutSize() : each);
-        }
-        return complete;
-    }
-
     SectionLog copy() {
         SectionLog copy = new SectionLog();
         copy.segments.addAll(segments);
@@ -96,7 +77,7 @@ final class SectionLog {
         segments.forEach(segment -> segment.write(out));
     }
 
-    /** Writes the true section, which replaces the one from {@link #withoutEvictions} when it is read. */
+    /** Writes the section with its evictions. The format repeats the section, which replaces the first copy. */
     void writeEvictions(MsgpackWriter out) {
         write(out);
         evictions.write(out);

@@ -44,10 +44,6 @@ record Segment(
         return new Segment(id, Math.max(firstIndex, index + 1), lastIndex, firstMillis, lastMillis, bytes);
     }
 
-    Segment withoutSize() {
-        return new Segment(id, firstIndex, lastIndex, firstMillis, lastMillis, 0);
-    }
-
     void write(MsgpackWriter out) {
         out.int32(id);
         out.uint64(firstIndex);

@@ -86,11 +86,6 @@
  * <p>Two simpler designs fail. Removing only the values frees almost nothing if they are small. Choosing records by
  * their size or prefix hits a large recursive delete, which is the write that most needs a rollback.
  *
- * <p>Releases before 0.6.0 know only the section's floor, and would take an evicted record for no change. The manifest
- * therefore stores the highest floor of any key in that field, and appends the true section and the keys, where those
- * releases do not read. They see a shorter but complete journal, and omit the appended part when they save it. A peer
- * of such a release is sent the same records that it would see after a downgrade.
- *
  * <h2>Trials</h2>
  *
  * <p>A trial's records have the kind code 12, the candidate's ID as their subject, and a msgpack {@code TrialSummary}

@@ -49,9 +49,6 @@ final class JournalFixture implements AutoCloseable {
 
     boolean peerIsDown;
 
-    /** Whether this server's requests to its peer lack the fields that 0.5.0 does not know. */
-    boolean speaksOldProtocol;
-
     /** While set, background work waits for {@link #resumeBackground}. */
     private @Nullable List<Runnable> deferred;
 
@@ -70,14 +67,14 @@ final class JournalFixture implements AutoCloseable {
         public Reply<JournalCopy> copy(String id, JournalCopyRequest request) {
             return peer == null || peerIsDown
                     ? Reply.failed(new RpcException("unreachable"))
-                    : peer.copier.serve(onWire(request));
+                    : peer.copier.serve(request);
         }
 
         @Override
         public Reply<Boolean> confirm(JournalCopyRequest request) {
             return peer == null || peerIsDown
                     ? Reply.failed(new RpcException("unreachable"))
-                    : Reply.of(peer.copier.isPending(onWire(request)));
+                    : Reply.of(peer.copier.isPending(request));
         }
     };
 
@@ -119,10 +116,6 @@ final class JournalFixture implements AutoCloseable {
                 deferred.add(task);
             }
         });
-    }
-
-    private JournalCopyRequest onWire(JournalCopyRequest request) {
-        return speaksOldProtocol ? request.withoutEvictions() : request;
     }
 
     void pauseBackground() {

@@ -31,7 +31,7 @@ final class SnapshotUpload extends LocalDirReader {
         this.onDamage = onDamage;
     }
 
-    /** Never reports an I/O error, because a follower before 0.6.0 would take it for its own and exit. */
+    /** Never reports an I/O error, because the damage is on this server, not on the follower. */
     @Override
     public int readFile(ByteBufferCollector buffer, String name, long offset, long maxCount)
             throws RetryAgainException {
