@@ -281,7 +281,7 @@ final class Commands {
             case "operator feature" -> new GroupCommand("""
                 Usage: praetor operator feature <subcommand> [options]
 
-                  Lists the gated features that limit a downgrade. Also accepts the switches for
+                  Shows the cluster version, which limits a downgrade. Accepts the switches for
                   Consul's experimental features, which Praetor lacks.
                 """, subcommandHelp("operator feature"));
             case "operator feature set" -> new FeatureSetCommand();

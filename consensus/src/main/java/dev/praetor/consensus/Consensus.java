@@ -34,11 +34,6 @@ public interface Consensus extends AutoCloseable {
      */
     boolean bootstrap(List<Member> voters);
 
-    /** Returns whether this member has bootstrapped its cluster since it started, as one of the initial voters. */
-    default boolean isFounder() {
-        return false;
-    }
-
     /**
      * Proposes a command.
      *

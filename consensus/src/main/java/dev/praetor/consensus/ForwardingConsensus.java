@@ -35,11 +35,6 @@ public abstract class ForwardingConsensus implements Consensus {
     }
 
     @Override
-    public boolean isFounder() {
-        return raft.isFounder();
-    }
-
-    @Override
     public Reply<Void> readIndex() {
         return raft.readIndex();
     }

@@ -41,7 +41,6 @@ abstract class DurableContract extends ConsensusContract {
     void leaderThatHasBegunATransferRejectsCommandsAsAFollowerDoes() {
         TestNode leader = awaitLeader(startAll(open("a", "b", "c")));
         awaitApplied(leader.consensus().apply(set("a", "1"), Consensus.ANY_TERM));
-        assertThat(leader.consensus().isFounder()).isTrue();
 
         Reply<Void> transfer = leader.consensus().transferLeadership("");
         Submission submission = await(leader.consensus().apply(set("a", "2"), Consensus.ANY_TERM));

@@ -9,7 +9,6 @@ import dev.praetor.migration.preflight.Preflight;
 import dev.praetor.migration.preflight.RpcPreflight;
 import dev.praetor.migration.settings.SettingsPreflight;
 import dev.praetor.migration.settings.SettingsSources;
-import dev.praetor.migration.standby.ConsulFeatures;
 import dev.praetor.migration.standby.ConsulServers;
 import dev.praetor.migration.standby.Replies;
 import dev.praetor.model.doctor.Finding;
@@ -94,7 +93,12 @@ final class ConsulMembership {
             }
         }
         checkSettingsAndCatalog(servers, token);
-        ConsulFeatures.use(context.features());
+        // Standbys that began with 0.8.0 lack the rules for the indexes of keys, on which Consul's clients rely.
+        try {
+            Replies.await(context.versionGate().raise());
+        } catch (IOException failure) {
+            throw new IOException(failure.getMessage() + "; try again", failure);
+        }
         return servers.stream()
                 .map(server -> new ConsulServerLog(server.id(), server.name(), server.raftAddress(), 0, 0))
                 .toList();

@@ -102,7 +102,6 @@ import dev.praetor.model.acl.ACLTokenSetRequest;
 import dev.praetor.model.acl.ACLTokenSetRequestCodec;
 import dev.praetor.model.acl.RemoteACLAuthorizationRequest;
 import dev.praetor.model.acl.RemoteACLAuthorizationRequestCodec;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.DCSpecificRequestCodec;
 import dev.praetor.model.wire.Codecs;
@@ -118,7 +117,6 @@ public final class AclMethods {
     /** Creates the initial management token. Succeeds only once. */
     public static final Method<ACLInitialTokenBootstrapRequest, ACLToken> BOOTSTRAP = new Method<>(
             "ACL.BootstrapTokens",
-            Feature.BASELINE,
             PermissionRules.none(),
             RateClass.WRITE,
             Routing.openWrite(ACLInitialTokenBootstrapRequest::datacenter),
@@ -128,7 +126,6 @@ public final class AclMethods {
     /** Reads a token by accessor ID or secret ID. */
     public static final Method<ACLTokenGetRequest, ACLTokenResponse> TOKEN_READ = new Method<>(
             "ACL.TokenRead",
-            Feature.BASELINE,
             PermissionRules.of(requireIf(AclMethods::isByAccessor, ACL, READ), redact(ACL, WRITE)),
             RateClass.READ,
             Routing.<ACLTokenGetRequest>openRead()
@@ -147,7 +144,6 @@ public final class AclMethods {
     /** Creates a token with the same links as another. */
     public static final Method<ACLTokenSetRequest, ACLToken> TOKEN_CLONE = new Method<>(
             "ACL.TokenClone",
-            Feature.BASELINE,
             PermissionRules.of(require(ACL, WRITE)),
             RateClass.WRITE,
             MethodMetrics.NONE.withTimer("acl.token.clone"),
@@ -158,7 +154,6 @@ public final class AclMethods {
     /** Creates or replaces a token. */
     public static final Method<ACLTokenSetRequest, ACLToken> TOKEN_SET = new Method<>(
             "ACL.TokenSet",
-            Feature.BASELINE,
             PermissionRules.of(require(ACL, WRITE)),
             RateClass.WRITE,
             MethodMetrics.NONE.withTimer("acl.token.upsert"),
@@ -173,7 +168,6 @@ public final class AclMethods {
     /** Deletes a token and returns its accessor ID. */
     public static final Method<ACLTokenDeleteRequest, String> TOKEN_DELETE = new Method<>(
             "ACL.TokenDelete",
-            Feature.BASELINE,
             PermissionRules.of(require(ACL, WRITE)),
             RateClass.WRITE,
             MethodMetrics.NONE.withTimer("acl.token.delete"),
@@ -184,7 +178,6 @@ public final class AclMethods {
     /** Lists tokens. Secrets are redacted unless the caller has write permission. */
     public static final Method<ACLTokenListRequest, ACLTokenListResponse> TOKEN_LIST = new Method<>(
             "ACL.TokenList",
-            Feature.BASELINE,
             PermissionRules.of(require(ACL, READ), redact(ACL, WRITE)),
             RateClass.READ,
             Routing.<ACLTokenListRequest>read().inPrimary(AclMethods::withoutTokens, AclMethods::globalTokens),
@@ -194,7 +187,6 @@ public final class AclMethods {
     /** Reads tokens by accessor ID, for replication. */
     public static final Method<ACLTokenBatchGetRequest, ACLTokenBatchResponse> TOKEN_BATCH_READ = new Method<>(
             "ACL.TokenBatchRead",
-            Feature.BASELINE,
             PermissionRules.of(require(ACL, READ), redact(ACL, WRITE)),
             RateClass.READ,
             Routing.<ACLTokenBatchGetRequest>read()
@@ -208,7 +200,6 @@ public final class AclMethods {
     /** Reads a policy, if it exists. */
     public static final Method<ACLPolicyGetRequest, ACLPolicyResponse> POLICY_READ = new Method<>(
             "ACL.PolicyRead",
-            Feature.BASELINE,
             PermissionRules.of(require(ACL, READ)),
             RateClass.READ,
             Routing.read(),
@@ -218,7 +209,6 @@ public final class AclMethods {
     /** Reads policies by ID, for replication. */
     public static final Method<ACLPolicyBatchGetRequest, ACLPolicyBatchResponse> POLICY_BATCH_READ = new Method<>(
             "ACL.PolicyBatchRead",
-            Feature.BASELINE,
             PermissionRules.of(require(ACL, READ)),
             RateClass.READ,
             Routing.read(),
@@ -228,7 +218,6 @@ public final class AclMethods {
     /** Creates or replaces a policy. */
     public static final Method<ACLPolicySetRequest, ACLPolicy> POLICY_SET = new Method<>(
             "ACL.PolicySet",
-            Feature.BASELINE,
             PermissionRules.of(require(ACL, WRITE)),
             RateClass.WRITE,
             MethodMetrics.NONE.withTimer("acl.policy.upsert"),
@@ -243,7 +232,6 @@ public final class AclMethods {
     /** Deletes a policy and returns its name. */
     public static final Method<ACLPolicyDeleteRequest, String> POLICY_DELETE = new Method<>(
             "ACL.PolicyDelete",
-            Feature.BASELINE,
             PermissionRules.of(require(ACL, WRITE)),
             RateClass.WRITE,
             MethodMetrics.NONE.withTimer("acl.policy.delete"),
@@ -258,7 +246,6 @@ public final class AclMethods {
     /** Lists all policies without their rules. */
     public static final Method<ACLPolicyListRequest, ACLPolicyListResponse> POLICY_LIST = new Method<>(
             "ACL.PolicyList",
-            Feature.BASELINE,
             PermissionRules.of(require(ACL, READ)),
             RateClass.READ,
             Routing.read(),
@@ -268,7 +255,6 @@ public final class AclMethods {
     /** Reads the policies of the requesting token, for client agents. */
     public static final Method<ACLPolicyBatchGetRequest, ACLPolicyBatchResponse> POLICY_RESOLVE = new Method<>(
             "ACL.PolicyResolve",
-            Feature.BASELINE,
             PermissionRules.none(),
             RateClass.READ,
             Routing.<ACLPolicyBatchGetRequest>read()
@@ -282,7 +268,6 @@ public final class AclMethods {
     /** Reads a role, if it exists. */
     public static final Method<ACLRoleGetRequest, ACLRoleResponse> ROLE_READ = new Method<>(
             "ACL.RoleRead",
-            Feature.BASELINE,
             PermissionRules.of(require(ACL, READ)),
             RateClass.READ,
             Routing.read(),
@@ -292,7 +277,6 @@ public final class AclMethods {
     /** Reads roles by ID, for replication. */
     public static final Method<ACLRoleBatchGetRequest, ACLRoleBatchResponse> ROLE_BATCH_READ = new Method<>(
             "ACL.RoleBatchRead",
-            Feature.BASELINE,
             PermissionRules.of(require(ACL, READ)),
             RateClass.READ,
             Routing.read(),
@@ -302,7 +286,6 @@ public final class AclMethods {
     /** Creates or replaces a role. */
     public static final Method<ACLRoleSetRequest, ACLRole> ROLE_SET = new Method<>(
             "ACL.RoleSet",
-            Feature.BASELINE,
             PermissionRules.of(require(ACL, WRITE)),
             RateClass.WRITE,
             MethodMetrics.NONE.withTimer("acl.role.upsert"),
@@ -317,7 +300,6 @@ public final class AclMethods {
     /** Deletes a role and returns its name. */
     public static final Method<ACLRoleDeleteRequest, String> ROLE_DELETE = new Method<>(
             "ACL.RoleDelete",
-            Feature.BASELINE,
             PermissionRules.of(require(ACL, WRITE)),
             RateClass.WRITE,
             MethodMetrics.NONE.withTimer("acl.role.delete"),
@@ -332,7 +314,6 @@ public final class AclMethods {
     /** Lists roles, optionally filtered by policy. */
     public static final Method<ACLRoleListRequest, ACLRoleListResponse> ROLE_LIST = new Method<>(
             "ACL.RoleList",
-            Feature.BASELINE,
             PermissionRules.of(require(ACL, READ)),
             RateClass.READ,
             Routing.read(),
@@ -342,7 +323,6 @@ public final class AclMethods {
     /** Reads the roles of the requesting token, for client agents. */
     public static final Method<ACLRoleBatchGetRequest, ACLRoleBatchResponse> ROLE_RESOLVE = new Method<>(
             "ACL.RoleResolve",
-            Feature.BASELINE,
             PermissionRules.none(),
             RateClass.READ,
             Routing.<ACLRoleBatchGetRequest>read()
@@ -356,7 +336,6 @@ public final class AclMethods {
     /** Reads a binding rule, if it exists. */
     public static final Method<ACLBindingRuleGetRequest, ACLBindingRuleResponse> BINDING_RULE_READ = new Method<>(
             "ACL.BindingRuleRead",
-            Feature.BASELINE,
             PermissionRules.of(require(ACL, READ)),
             RateClass.READ,
             Routing.read(),
@@ -366,7 +345,6 @@ public final class AclMethods {
     /** Creates or replaces a binding rule. */
     public static final Method<ACLBindingRuleSetRequest, ACLBindingRule> BINDING_RULE_SET = new Method<>(
             "ACL.BindingRuleSet",
-            Feature.BASELINE,
             PermissionRules.of(require(ACL, WRITE)),
             RateClass.WRITE,
             MethodMetrics.NONE.withTimer("acl.bindingrule.upsert"),
@@ -377,7 +355,6 @@ public final class AclMethods {
     /** Removes a binding rule. */
     public static final Method<ACLBindingRuleDeleteRequest, Boolean> BINDING_RULE_DELETE = new Method<>(
             "ACL.BindingRuleDelete",
-            Feature.BASELINE,
             PermissionRules.of(require(ACL, WRITE)),
             RateClass.WRITE,
             MethodMetrics.NONE.withTimer("acl.bindingrule.delete"),
@@ -388,7 +365,6 @@ public final class AclMethods {
     /** Lists binding rules, optionally filtered by auth method. */
     public static final Method<ACLBindingRuleListRequest, ACLBindingRuleListResponse> BINDING_RULE_LIST = new Method<>(
             "ACL.BindingRuleList",
-            Feature.BASELINE,
             PermissionRules.of(require(ACL, READ)),
             RateClass.READ,
             Routing.read(),
@@ -398,7 +374,6 @@ public final class AclMethods {
     /** Reads an auth method, if it exists. */
     public static final Method<ACLAuthMethodGetRequest, ACLAuthMethodResponse> AUTH_METHOD_READ = new Method<>(
             "ACL.AuthMethodRead",
-            Feature.BASELINE,
             PermissionRules.of(require(ACL, READ)),
             RateClass.READ,
             Routing.read(),
@@ -408,7 +383,6 @@ public final class AclMethods {
     /** Creates or replaces an auth method. */
     public static final Method<ACLAuthMethodSetRequest, ACLAuthMethod> AUTH_METHOD_SET = new Method<>(
             "ACL.AuthMethodSet",
-            Feature.BASELINE,
             PermissionRules.of(require(ACL, WRITE)),
             RateClass.WRITE,
             MethodMetrics.NONE.withTimer("acl.authmethod.upsert"),
@@ -419,7 +393,6 @@ public final class AclMethods {
     /** Deletes an auth method and the tokens created by its logins. */
     public static final Method<ACLAuthMethodDeleteRequest, Boolean> AUTH_METHOD_DELETE = new Method<>(
             "ACL.AuthMethodDelete",
-            Feature.BASELINE,
             PermissionRules.of(require(ACL, WRITE)),
             RateClass.WRITE,
             MethodMetrics.NONE.withTimer("acl.authmethod.delete"),
@@ -430,7 +403,6 @@ public final class AclMethods {
     /** Lists all auth methods without their configuration. */
     public static final Method<ACLAuthMethodListRequest, ACLAuthMethodListResponse> AUTH_METHOD_LIST = new Method<>(
             "ACL.AuthMethodList",
-            Feature.BASELINE,
             PermissionRules.of(require(ACL, READ)),
             RateClass.READ,
             Routing.read(),
@@ -440,7 +412,6 @@ public final class AclMethods {
     /** Exchanges an external credential for a token. */
     public static final Method<ACLLoginRequest, ACLToken> LOGIN = new Method<>(
             "ACL.Login",
-            Feature.BASELINE,
             PermissionRules.none(),
             RateClass.WRITE,
             MethodMetrics.NONE.withTimer("acl.login"),
@@ -451,7 +422,6 @@ public final class AclMethods {
     /** Deletes the requesting token, which must come from a login. */
     public static final Method<ACLLogoutRequest, Boolean> LOGOUT = new Method<>(
             "ACL.Logout",
-            Feature.BASELINE,
             PermissionRules.none(),
             RateClass.WRITE,
             MethodMetrics.NONE.withTimer("acl.logout"),
@@ -462,7 +432,6 @@ public final class AclMethods {
     /** Checks the permissions of the requesting token. */
     public static final Method<RemoteACLAuthorizationRequest, List<ACLAuthorizationResponse>> AUTHORIZE = new Method<>(
             "ACL.Authorize",
-            Feature.BASELINE,
             PermissionRules.none(),
             RateClass.READ,
             Routing.read(),
@@ -472,7 +441,6 @@ public final class AclMethods {
     /** Returns the status of ACL replication. */
     public static final Method<DCSpecificRequest, ACLReplicationStatus> REPLICATION_STATUS = new Method<>(
             "ACL.ReplicationStatus",
-            Feature.BASELINE,
             PermissionRules.none(),
             RateClass.READ,
             Routing.openRead(),

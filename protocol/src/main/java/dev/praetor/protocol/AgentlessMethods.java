@@ -20,7 +20,6 @@ import dev.praetor.model.agentless.OwnedInstances;
 import dev.praetor.model.agentless.OwnedInstancesCodec;
 import dev.praetor.model.agentless.OwnedListRequest;
 import dev.praetor.model.agentless.OwnedListRequestCodec;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.wire.Codecs;
 
 /**
@@ -32,7 +31,6 @@ public final class AgentlessMethods {
     /** Registers an instance, adds checks to one, or enables its maintenance mode. */
     public static final Method<ClusterRegistration, Boolean> REGISTER = new Method<>(
             "Agentless.Register",
-            Feature.AGENTLESS,
             PermissionRules.of(check(SERVICE, WRITE), check(MESH, WRITE)),
             RateClass.WRITE,
             Routing.ticketedWrite(),
@@ -42,7 +40,6 @@ public final class AgentlessMethods {
     /** Deregisters an instance or a check. */
     public static final Method<ClusterDeregistration, Boolean> DEREGISTER = new Method<>(
             "Agentless.Deregister",
-            Feature.AGENTLESS,
             PermissionRules.of(check(SERVICE, WRITE)),
             RateClass.WRITE,
             Routing.ticketedWrite(),
@@ -52,7 +49,6 @@ public final class AgentlessMethods {
     /** Receives a heartbeat. Only a change of status is written to the log. */
     public static final Method<CheckHeartbeat, Boolean> UPDATE = new Method<>(
             "Agentless.Update",
-            Feature.AGENTLESS,
             PermissionRules.of(check(SERVICE, WRITE)),
             RateClass.WRITE,
             Routing.write(),
@@ -62,7 +58,6 @@ public final class AgentlessMethods {
     /** Reads one instance. Returns none if it does not exist. */
     public static final Method<OwnedInstanceRequest, OwnedInstances> GET = new Method<>(
             "Agentless.Get",
-            Feature.AGENTLESS,
             PermissionRules.of(check(SERVICE, READ), check(NODE, READ)),
             RateClass.READ,
             Routing.read(),
@@ -72,7 +67,6 @@ public final class AgentlessMethods {
     /** Lists instances by ID. */
     public static final Method<OwnedListRequest, OwnedInstances> LIST = new Method<>(
             "Agentless.List",
-            Feature.AGENTLESS,
             PermissionRules.of(filter(SERVICE), filter(NODE)),
             RateClass.READ,
             Routing.read(),

@@ -10,7 +10,6 @@ import dev.praetor.model.backup.BackupReport;
 import dev.praetor.model.backup.BackupReportCodec;
 import dev.praetor.model.backup.BackupReportRequest;
 import dev.praetor.model.backup.BackupReportRequestCodec;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.DCSpecificRequestCodec;
 import dev.praetor.model.wire.Codecs;
@@ -22,7 +21,6 @@ public final class BackupMethods {
     /** Lists the schedules. Does not block. */
     public static final Method<DCSpecificRequest, List<BackupReport>> LIST = new Method<>(
             "Praetor.Backups",
-            Feature.BACKUP,
             PermissionRules.of(require(OPERATOR, READ)),
             RateClass.READ,
             Routing.read(),
@@ -32,7 +30,6 @@ public final class BackupMethods {
     /** Stores a snapshot agent's status. It needs the same permission as saving a snapshot. */
     public static final Method<BackupReportRequest, Boolean> REPORT = new Method<>(
             "Praetor.ReportBackups",
-            Feature.BACKUP,
             PermissionRules.of(require(ACL, WRITE)),
             RateClass.WRITE,
             Routing.write(),

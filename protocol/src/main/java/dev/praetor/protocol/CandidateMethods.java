@@ -17,7 +17,6 @@ import dev.praetor.model.candidate.CandidateUpdate;
 import dev.praetor.model.candidate.CandidateUpdateCodec;
 import dev.praetor.model.candidate.IndexedCandidates;
 import dev.praetor.model.candidate.IndexedCandidatesCodec;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.wire.Codecs;
 
 /** The RPC methods that try a sync on a few instances before it is stored. */
@@ -26,7 +25,6 @@ public final class CandidateMethods {
     /** Validates a sync, and offers it to its canaries. */
     public static final Method<CandidateSync, Candidate> START = new Method<>(
             "Candidate.Start",
-            Feature.CANARIES,
             PermissionRules.of(check(KEY, WRITE), check(SERVICE, READ)),
             RateClass.WRITE,
             Routing.<CandidateSync>write().harmlessToRepeat(),
@@ -36,7 +34,6 @@ public final class CandidateMethods {
     /** Renews or cancels a candidate. */
     public static final Method<CandidateUpdate, Candidate> UPDATE = new Method<>(
             "Candidate.Update",
-            Feature.CANARIES,
             PermissionRules.of(check(KEY, WRITE)),
             RateClass.WRITE,
             Routing.<CandidateUpdate>write().harmlessToRepeat(),
@@ -46,7 +43,6 @@ public final class CandidateMethods {
     /** Like {@link KvMethods#SYNC}, but only while the candidate is active and has the same changes. */
     public static final Method<CandidateSync, Boolean> STORE = new Method<>(
             "Candidate.Store",
-            Feature.CANARIES,
             PermissionRules.of(check(KEY, WRITE)),
             RateClass.WRITE,
             Routing.ticketedWrite(),
@@ -56,7 +52,6 @@ public final class CandidateMethods {
     /** Lists candidates, without their values. */
     public static final Method<CandidateListRequest, IndexedCandidates> LIST = new Method<>(
             "Candidate.List",
-            Feature.CANARIES,
             PermissionRules.of(filter(KEY), filter(SERVICE)),
             RateClass.READ,
             Routing.read(),

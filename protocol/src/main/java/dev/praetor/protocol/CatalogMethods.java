@@ -21,7 +21,6 @@ import dev.praetor.model.catalog.IndexedServices;
 import dev.praetor.model.catalog.IndexedServicesCodec;
 import dev.praetor.model.catalog.RegisterRequest;
 import dev.praetor.model.catalog.RegisterRequestCodec;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.maintenance.MaintenanceReply;
 import dev.praetor.model.maintenance.MaintenanceReplyCodec;
 import dev.praetor.model.maintenance.MaintenanceRequest;
@@ -53,7 +52,6 @@ public final class CatalogMethods {
     /** Registers a node, a service and checks. */
     public static final Method<RegisterRequest, Nothing> REGISTER = new Method<>(
             "Catalog.Register",
-            Feature.BASELINE,
             PermissionRules.of(check(NODE, WRITE), check(SERVICE, WRITE), check(MESH, WRITE)),
             RateClass.WRITE,
             MethodMetrics.NONE.withTimer("catalog.register").withClientCounter("catalog_register"),
@@ -64,7 +62,6 @@ public final class CatalogMethods {
     /** Removes a check, a service or a node. */
     public static final Method<DeregisterRequest, Nothing> DEREGISTER = new Method<>(
             "Catalog.Deregister",
-            Feature.BASELINE,
             PermissionRules.of(check(NODE, WRITE), check(SERVICE, WRITE)),
             RateClass.WRITE,
             MethodMetrics.NONE.withTimer("catalog.deregister").withClientCounter("catalog_deregister"),
@@ -75,7 +72,6 @@ public final class CatalogMethods {
     /** Permanently removes a service instance or node. A Praetor extension. */
     public static final Method<RemoveRequest, RemoveReply> REMOVE = new Method<>(
             "Catalog.Remove",
-            Feature.BASELINE,
             PermissionRules.of(check(NODE, WRITE), check(SERVICE, WRITE)),
             RateClass.WRITE,
             Routing.write(),
@@ -85,20 +81,15 @@ public final class CatalogMethods {
     /** Confirms that an agent has processed a removal. A Praetor extension. */
     public static final Method<RemovalDoneRequest, Nothing> REMOVAL_DONE = new Method<>(
             "Catalog.RemovalDone",
-            Feature.BASELINE,
             PermissionRules.of(check(NODE, WRITE)),
             RateClass.WRITE,
             Routing.write(),
             RemovalDoneRequestCodec.INSTANCE,
             new NothingCodec());
 
-    /**
-     * Sets the maintenance mode of any node or instance. A Praetor extension. The endpoint checks
-     * {@link Feature#REMOTE_MAINTENANCE} itself, because the gate would reject the call while a server is down.
-     */
+    /** Sets the maintenance mode of any node or instance. A Praetor extension. */
     public static final Method<MaintenanceRequest, MaintenanceReply> MAINTENANCE_SET = new Method<>(
             "Catalog.MaintenanceSet",
-            Feature.BASELINE,
             PermissionRules.of(check(NODE, WRITE), check(SERVICE, WRITE)),
             RateClass.WRITE,
             Routing.write(),
@@ -108,7 +99,6 @@ public final class CatalogMethods {
     /** Reports an agent's progress with a maintenance order. Returns false if the order has ended. */
     public static final Method<MaintenanceUpdate, Boolean> MAINTENANCE_UPDATE = new Method<>(
             "Catalog.MaintenanceUpdate",
-            Feature.BASELINE,
             PermissionRules.of(check(NODE, WRITE)),
             RateClass.WRITE,
             Routing.write(),
@@ -118,7 +108,6 @@ public final class CatalogMethods {
     /** Lists the known datacenters, nearest first. */
     public static final Method<DatacentersRequest, List<String>> LIST_DATACENTERS = new Method<>(
             "Catalog.ListDatacenters",
-            Feature.BASELINE,
             PermissionRules.none(),
             RateClass.READ,
             MethodMetrics.NONE.withClientCounter("catalog_datacenters").withCacheType("catalog-datacenters"),
@@ -129,7 +118,6 @@ public final class CatalogMethods {
     /** Lists all nodes. */
     public static final Method<DCSpecificRequest, IndexedNodes> LIST_NODES = new Method<>(
             "Catalog.ListNodes",
-            Feature.BASELINE,
             PermissionRules.of(filter(NODE)),
             RateClass.READ,
             MethodMetrics.NONE.withClientCounter("catalog_nodes"),
@@ -140,7 +128,6 @@ public final class CatalogMethods {
     /** Lists all services with their tags. */
     public static final Method<DCSpecificRequest, IndexedServices> LIST_SERVICES = new Method<>(
             "Catalog.ListServices",
-            Feature.BASELINE,
             PermissionRules.of(filter(NODE), filter(SERVICE)),
             RateClass.READ,
             MethodMetrics.NONE.withClientCounter("catalog_services").withCacheType("catalog-list-services"),
@@ -151,7 +138,6 @@ public final class CatalogMethods {
     /** Lists all service names. Only Consul's client agents call it, for their mesh gateways. */
     public static final Method<DCSpecificRequest, IndexedServiceList> SERVICE_LIST = new Method<>(
             "Catalog.ServiceList",
-            Feature.SERVICE_LIST,
             PermissionRules.of(filter(SERVICE)),
             RateClass.READ,
             Routing.read(),
@@ -161,7 +147,6 @@ public final class CatalogMethods {
     /** Lists a service's instances with their nodes. */
     public static final Method<ServiceSpecificRequest, IndexedServiceNodes> SERVICE_NODES = new Method<>(
             "Catalog.ServiceNodes",
-            Feature.BASELINE,
             PermissionRules.of(filter(NODE), filter(SERVICE)),
             RateClass.READ,
             MethodMetrics.NONE
@@ -175,7 +160,6 @@ public final class CatalogMethods {
     /** Reads a node with its services, keyed by ID. */
     public static final Method<NodeSpecificRequest, IndexedNodeServices> NODE_SERVICES = new Method<>(
             "Catalog.NodeServices",
-            Feature.BASELINE,
             PermissionRules.of(filter(NODE), filter(SERVICE)),
             RateClass.READ,
             MethodMetrics.NONE.withClientCounter("catalog_node_services"),
@@ -186,7 +170,6 @@ public final class CatalogMethods {
     /** Reads a node with its services as a list. */
     public static final Method<NodeSpecificRequest, IndexedNodeServiceList> NODE_SERVICE_LIST = new Method<>(
             "Catalog.NodeServiceList",
-            Feature.BASELINE,
             PermissionRules.of(filter(NODE), filter(SERVICE)),
             RateClass.READ,
             MethodMetrics.NONE.withClientCounter("catalog_node_service_list"),

@@ -2,7 +2,6 @@ package dev.praetor.protocol;
 
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.join.CaRotationRequest;
 import dev.praetor.model.join.CaRotationRequestCodec;
 import dev.praetor.model.join.ClusterCaStatus;
@@ -20,7 +19,6 @@ public final class ClusterCaMethods {
     /** Requires {@code acl:write}, because the holder of the CA's key can act as a server. */
     public static final Method<CaRotationRequest, ClusterCaStatus> ROTATE = new Method<>(
             "ClusterCA.Rotate",
-            Feature.CA_ROTATION,
             PermissionRules.of(PermissionRule.require(Resource.ACL, Access.WRITE)),
             RateClass.WRITE,
             Routing.write(),
@@ -29,7 +27,6 @@ public final class ClusterCaMethods {
 
     public static final Method<DCSpecificRequest, ClusterCaStatus> STATUS = new Method<>(
             "ClusterCA.Status",
-            Feature.CA_ROTATION,
             PermissionRules.of(PermissionRule.require(Resource.OPERATOR, Access.READ)),
             RateClass.READ,
             Routing.read(),
@@ -39,7 +36,6 @@ public final class ClusterCaMethods {
     /** The blocking query with which agents follow rotations. Its result is public. */
     public static final Method<DCSpecificRequest, IndexedClusterTrust> TRUST = new Method<>(
             "ClusterCA.Trust",
-            Feature.CA_ROTATION,
             PermissionRules.none(),
             RateClass.READ,
             Routing.openRead(),
@@ -49,7 +45,6 @@ public final class ClusterCaMethods {
     /** Records that a node has completed a step, and returns the step. */
     public static final Method<NodeProof, String> CONFIRM = new Method<>(
             "ClusterCA.Confirm",
-            Feature.CA_ROTATION,
             PermissionRules.none(),
             RateClass.WRITE,
             Routing.openWrite(_ -> ""),

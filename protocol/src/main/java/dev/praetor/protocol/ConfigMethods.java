@@ -31,7 +31,6 @@ import dev.praetor.model.config.batch.ConfigBatchRequest;
 import dev.praetor.model.config.batch.ConfigBatchRequestCodec;
 import dev.praetor.model.config.batch.ConfigBatchResponse;
 import dev.praetor.model.config.batch.ConfigBatchResponseCodec;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.wire.Codecs;
 import dev.praetor.model.wire.NestedCodec;
 
@@ -41,7 +40,6 @@ public final class ConfigMethods {
     /** Writes an entry and returns whether it was written. */
     public static final Method<ConfigEntryRequest, Boolean> APPLY = new Method<>(
             "ConfigEntry.Apply",
-            Feature.BASELINE,
             PermissionRules.of(
                     check(SERVICE, READ), check(SERVICE, WRITE), check(INTENTION, WRITE), check(MESH, WRITE)),
             RateClass.WRITE,
@@ -54,7 +52,6 @@ public final class ConfigMethods {
     /** Writes several entries atomically, or reports what the write would do. */
     public static final Method<ConfigBatchRequest, ConfigBatchResponse> APPLY_BATCH = new Method<>(
             "ConfigEntry.ApplyBatch",
-            Feature.MESH,
             PermissionRules.of(
                     check(SERVICE, READ), check(SERVICE, WRITE), check(INTENTION, WRITE), check(MESH, WRITE)),
             RateClass.WRITE,
@@ -71,7 +68,6 @@ public final class ConfigMethods {
     /** Deletes an entry. */
     public static final Method<ConfigEntryRequest, ConfigEntryDeleteResponse> DELETE = new Method<>(
             "ConfigEntry.Delete",
-            Feature.BASELINE,
             PermissionRules.of(
                     check(SERVICE, READ), check(SERVICE, WRITE), check(INTENTION, WRITE), check(MESH, WRITE)),
             RateClass.WRITE,
@@ -84,7 +80,6 @@ public final class ConfigMethods {
     /** Reads an entry. */
     public static final Method<ConfigEntryQuery, ConfigEntryResponse> GET = new Method<>(
             "ConfigEntry.Get",
-            Feature.BASELINE,
             PermissionRules.of(check(SERVICE, READ), check(INTENTION, READ), check(MESH, READ)),
             RateClass.READ,
             MethodMetrics.NONE.withTimer("config_entry.get"),
@@ -95,7 +90,6 @@ public final class ConfigMethods {
     /** Lists the entries of one kind, or of all kinds. */
     public static final Method<ConfigEntryQuery, IndexedConfigEntries> LIST = new Method<>(
             "ConfigEntry.List",
-            Feature.BASELINE,
             PermissionRules.of(filter(SERVICE), filter(INTENTION), filter(MESH)),
             RateClass.READ,
             MethodMetrics.NONE.withTimer("config_entry.list"),
@@ -106,7 +100,6 @@ public final class ConfigMethods {
     /** Lists the entries of several kinds. */
     public static final Method<ConfigEntryListAllRequest, IndexedGenericConfigEntries> LIST_ALL = new Method<>(
             "ConfigEntry.ListAll",
-            Feature.BASELINE,
             PermissionRules.of(filter(SERVICE), filter(INTENTION), filter(MESH)),
             RateClass.READ,
             MethodMetrics.NONE.withTimer("config_entry.listAll"),
@@ -117,7 +110,6 @@ public final class ConfigMethods {
     /** Resolves the central configuration of a proxy or gateway. */
     public static final Method<ServiceConfigRequest, ServiceConfigResponse> RESOLVE_SERVICE_CONFIG = new Method<>(
             "ConfigEntry.ResolveServiceConfig",
-            Feature.MESH,
             PermissionRules.of(require(SERVICE, READ, ServiceConfigRequest::name)),
             RateClass.READ,
             MethodMetrics.NONE.withTimer("config_entry.resolve_service_config"),

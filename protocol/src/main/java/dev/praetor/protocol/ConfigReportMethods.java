@@ -9,7 +9,6 @@ import static dev.praetor.protocol.PermissionRule.filter;
 import static dev.praetor.protocol.PermissionRule.requireOnKey;
 
 import dev.praetor.base.Bytes;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.report.IndexedReports;
 import dev.praetor.model.report.IndexedReportsCodec;
 import dev.praetor.model.report.ReportListRequest;
@@ -24,7 +23,6 @@ public final class ConfigReportMethods {
     /** Stores or withdraws a report, and returns one of the outcomes in {@link ReportWrite}. */
     public static final Method<ReportWrite, String> APPLY = new Method<>(
             "ConfigReport.Apply",
-            Feature.CONFIG_REPORTS,
             PermissionRules.of(
                     requireOnKey(READ, request -> Bytes.of(request.report().prefix())), check(SERVICE, WRITE)),
             RateClass.WRITE,
@@ -35,7 +33,6 @@ public final class ConfigReportMethods {
     /** Lists reports with the health of their instances. */
     public static final Method<ReportListRequest, IndexedReports> LIST = new Method<>(
             "ConfigReport.List",
-            Feature.CONFIG_REPORTS,
             PermissionRules.of(filter(SERVICE), filter(KEY)),
             RateClass.READ,
             Routing.read(),

@@ -19,7 +19,6 @@ import dev.praetor.model.connect.IndexedCARoots;
 import dev.praetor.model.connect.IndexedCARootsCodec;
 import dev.praetor.model.connect.IssuedCert;
 import dev.praetor.model.connect.IssuedCertCodec;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.DCSpecificRequestCodec;
 import dev.praetor.model.wire.Codecs;
@@ -30,7 +29,6 @@ public final class ConnectCaMethods {
     /** Reads the trust domain and the trusted roots, which are public. */
     public static final Method<DCSpecificRequest, IndexedCARoots> ROOTS = new Method<>(
             "ConnectCA.Roots",
-            Feature.MESH,
             PermissionRules.none(),
             RateClass.READ,
             MethodMetrics.NONE.withCacheType("connect-ca-root"),
@@ -41,7 +39,6 @@ public final class ConnectCaMethods {
     /** Like {@link #ROOTS}, but returns no roots if the CA is unused. Consul and releases before 0.7.0 lack it. */
     public static final Method<DCSpecificRequest, IndexedCARoots> STORED_ROOTS = new Method<>(
             "Praetor.StoredRoots",
-            Feature.BASELINE,
             PermissionRules.none(),
             RateClass.READ,
             Routing.openRead(),
@@ -51,7 +48,6 @@ public final class ConnectCaMethods {
     /** Signs a leaf certificate. The kind of SPIFFE ID in the request decides which permission it needs. */
     public static final Method<CASignRequest, IssuedCert> SIGN = new Method<>(
             "ConnectCA.Sign",
-            Feature.MESH,
             PermissionRules.of(check(SERVICE, WRITE), check(NODE, WRITE), check(MESH, WRITE), check(ACL, WRITE)),
             RateClass.WRITE,
             Routing.write(),
@@ -61,7 +57,6 @@ public final class ConnectCaMethods {
     /** Signs the intermediate certificate of a secondary datacenter, and returns it as PEM. */
     public static final Method<CASignRequest, String> SIGN_INTERMEDIATE = new Method<>(
             "ConnectCA.SignIntermediate",
-            Feature.MESH,
             PermissionRules.of(require(OPERATOR, WRITE)),
             RateClass.WRITE,
             Routing.write(),
@@ -71,7 +66,6 @@ public final class ConnectCaMethods {
     /** Reads the configuration. It may contain keys and tokens, so this needs write access. */
     public static final Method<DCSpecificRequest, CAConfiguration> CONFIGURATION_GET = new Method<>(
             "ConnectCA.ConfigurationGet",
-            Feature.MESH,
             PermissionRules.of(require(OPERATOR, WRITE)),
             RateClass.READ,
             Routing.read(),
@@ -81,7 +75,6 @@ public final class ConnectCaMethods {
     /** Replaces the configuration, and rotates the root if the new one selects a different key. */
     public static final Method<CARequest, Nothing> CONFIGURATION_SET = new Method<>(
             "ConnectCA.ConfigurationSet",
-            Feature.MESH,
             PermissionRules.of(require(OPERATOR, WRITE)),
             RateClass.WRITE,
             Routing.write(),

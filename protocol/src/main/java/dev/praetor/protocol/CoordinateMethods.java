@@ -13,7 +13,6 @@ import dev.praetor.model.coordinate.DatacenterMap;
 import dev.praetor.model.coordinate.DatacenterMapCodec;
 import dev.praetor.model.coordinate.IndexedCoordinates;
 import dev.praetor.model.coordinate.IndexedCoordinatesCodec;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.DCSpecificRequestCodec;
 import dev.praetor.model.request.NodeSpecificRequest;
@@ -27,7 +26,6 @@ public final class CoordinateMethods {
     /** Updates a node's network coordinate. */
     public static final Method<CoordinateUpdateRequest, Nothing> UPDATE = new Method<>(
             "Coordinate.Update",
-            Feature.BASELINE,
             PermissionRules.of(check(Resource.NODE, WRITE)),
             RateClass.WRITE,
             Routing.<CoordinateUpdateRequest>write().harmlessToRepeat(),
@@ -37,7 +35,6 @@ public final class CoordinateMethods {
     /** Lists the coordinates of the servers in all datacenters. */
     public static final Method<Nothing, List<DatacenterMap>> LIST_DATACENTERS = new Method<>(
             "Coordinate.ListDatacenters",
-            Feature.BASELINE,
             PermissionRules.none(),
             RateClass.READ,
             Routing.<Nothing>open(request -> "").harmlessToRepeat(),
@@ -47,7 +44,6 @@ public final class CoordinateMethods {
     /** Lists the coordinates of all nodes. */
     public static final Method<DCSpecificRequest, IndexedCoordinates> LIST_NODES = new Method<>(
             "Coordinate.ListNodes",
-            Feature.BASELINE,
             PermissionRules.of(filter(Resource.NODE)),
             RateClass.READ,
             Routing.read(),
@@ -57,7 +53,6 @@ public final class CoordinateMethods {
     /** Returns a node's coordinates. */
     public static final Method<NodeSpecificRequest, IndexedCoordinates> NODE = new Method<>(
             "Coordinate.Node",
-            Feature.BASELINE,
             PermissionRules.of(require(Resource.NODE, READ, NodeSpecificRequest::node)),
             RateClass.READ,
             Routing.read(),

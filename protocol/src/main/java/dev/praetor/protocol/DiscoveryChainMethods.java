@@ -8,7 +8,6 @@ import dev.praetor.model.chain.DiscoveryChainRequest;
 import dev.praetor.model.chain.DiscoveryChainRequestCodec;
 import dev.praetor.model.chain.DiscoveryChainResponse;
 import dev.praetor.model.chain.DiscoveryChainResponseCodec;
-import dev.praetor.model.feature.Feature;
 
 /** The discovery chain RPC methods (wire-rpc.md section 5). */
 public final class DiscoveryChainMethods {
@@ -16,7 +15,6 @@ public final class DiscoveryChainMethods {
     /** Compiles the chain of a service. */
     public static final Method<DiscoveryChainRequest, DiscoveryChainResponse> GET = new Method<>(
             "DiscoveryChain.Get",
-            Feature.MESH,
             PermissionRules.of(require(Resource.SERVICE, Access.READ, DiscoveryChainRequest::name)),
             RateClass.READ,
             MethodMetrics.NONE.withTimer("discovery_chain.get"),

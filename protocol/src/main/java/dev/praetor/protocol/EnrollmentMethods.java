@@ -9,7 +9,6 @@ import dev.praetor.model.connect.CASignRequest;
 import dev.praetor.model.connect.CASignRequestCodec;
 import dev.praetor.model.connect.SignedResponse;
 import dev.praetor.model.connect.SignedResponseCodec;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.wire.Codecs;
 
 /**
@@ -21,7 +20,6 @@ public final class EnrollmentMethods {
     /** Signs an agent's certificate. */
     public static final Method<CASignRequest, SignedResponse> AUTO_ENCRYPT = new Method<>(
             "AutoEncrypt.Sign",
-            Feature.MESH,
             PermissionRules.of(check(NODE, WRITE)),
             RateClass.WRITE,
             Routing.write(),
@@ -31,7 +29,6 @@ public final class EnrollmentMethods {
     /** Exchanges a JWT for an agent's configuration and credentials. Both messages are protobuf. */
     public static final Method<Bytes, Bytes> AUTO_CONFIG = new Method<>(
             "AutoConfig.InitialConfiguration",
-            Feature.MESH,
             PermissionRules.none(),
             RateClass.WRITE,
             Routing.openWrite(_ -> ""),

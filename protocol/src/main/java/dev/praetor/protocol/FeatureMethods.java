@@ -2,7 +2,6 @@ package dev.praetor.protocol;
 
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.feature.FeatureUsage;
 import dev.praetor.model.feature.FeatureUsageCodec;
 import dev.praetor.model.feature.FinishUpgradeRequest;
@@ -14,23 +13,21 @@ import dev.praetor.model.request.DCSpecificRequestCodec;
 import dev.praetor.model.wire.Codecs;
 import java.util.List;
 
-/** The RPC methods of the feature gate. */
+/** The RPC methods of the cluster version. */
 public final class FeatureMethods {
 
     /** Lists the features that every server supports, sorted by name. */
     public static final Method<DCSpecificRequest, List<String>> LIST = new Method<>(
             "Praetor.Features",
-            Feature.BASELINE,
             PermissionRules.none(),
             RateClass.READ,
             Routing.openRead(),
             DCSpecificRequestCodec.INSTANCE,
             Codecs.list(Codecs.STRING));
 
-    /** Lists the features that the datacenter has used. */
+    /** Returns the datacenter's cluster version. */
     public static final Method<DCSpecificRequest, FeatureUsage> USED = new Method<>(
             "Praetor.UsedFeatures",
-            Feature.BASELINE,
             PermissionRules.of(PermissionRule.require(Resource.OPERATOR, Access.READ)),
             RateClass.READ,
             Routing.read(),
@@ -40,17 +37,15 @@ public final class FeatureMethods {
     /** Returns the features that the receiving server supports. */
     public static final Method<DCSpecificRequest, SupportedFeatures> SUPPORTED = new Method<>(
             "Praetor.SupportedFeatures",
-            Feature.BASELINE,
             PermissionRules.none(),
             RateClass.EXEMPT,
             Routing.open(_ -> ""),
             DCSpecificRequestCodec.INSTANCE,
             SupportedFeaturesCodec.INSTANCE);
 
-    /** Enables the features that an upgrade alone leaves off. Returns false if they were already in use. */
+    /** Raises the cluster version to the newest. Returns false if the cluster already had it. */
     public static final Method<FinishUpgradeRequest, Boolean> FINISH_UPGRADE = new Method<>(
             "Praetor.FinishUpgrade",
-            Feature.RECEIPTS,
             PermissionRules.of(PermissionRule.require(Resource.OPERATOR, Access.WRITE)),
             RateClass.WRITE,
             Routing.write(),

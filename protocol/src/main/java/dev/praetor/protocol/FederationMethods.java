@@ -8,7 +8,6 @@ import static dev.praetor.model.acl.rule.Resource.SERVICE;
 import static dev.praetor.protocol.PermissionRule.filter;
 import static dev.praetor.protocol.PermissionRule.require;
 
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.federation.DatacenterIndexedCheckServiceNodes;
 import dev.praetor.model.federation.DatacenterIndexedCheckServiceNodesCodec;
 import dev.praetor.model.federation.FederationStateQuery;
@@ -29,7 +28,6 @@ public final class FederationMethods {
     /** Writes or deletes a datacenter's federation state. */
     public static final Method<FederationStateRequest, Boolean> APPLY = new Method<>(
             "FederationState.Apply",
-            Feature.BASELINE,
             PermissionRules.of(require(OPERATOR, WRITE)),
             RateClass.EXEMPT,
             Routing.<FederationStateRequest>write()
@@ -43,7 +41,6 @@ public final class FederationMethods {
     /** Reads one datacenter's federation state. */
     public static final Method<FederationStateQuery, FederationStateResponse> GET = new Method<>(
             "FederationState.Get",
-            Feature.BASELINE,
             PermissionRules.of(require(OPERATOR, READ)),
             RateClass.EXEMPT,
             Routing.read(FederationStateQuery::targetDatacenter, FederationStateQuery::options),
@@ -53,7 +50,6 @@ public final class FederationMethods {
     /** Lists all federation states. */
     public static final Method<DCSpecificRequest, IndexedFederationStates> LIST = new Method<>(
             "FederationState.List",
-            Feature.BASELINE,
             PermissionRules.of(require(OPERATOR, READ)),
             RateClass.EXEMPT,
             Routing.read(),
@@ -63,7 +59,6 @@ public final class FederationMethods {
     /** Lists the mesh gateways of every datacenter that has any. */
     public static final Method<DCSpecificRequest, DatacenterIndexedCheckServiceNodes> LIST_MESH_GATEWAYS = new Method<>(
             "FederationState.ListMeshGateways",
-            Feature.BASELINE,
             PermissionRules.of(filter(NODE), filter(SERVICE)),
             RateClass.EXEMPT,
             Routing.read(),

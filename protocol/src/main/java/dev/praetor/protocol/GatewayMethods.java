@@ -13,7 +13,6 @@ import dev.praetor.model.catalog.IndexedGatewayServices;
 import dev.praetor.model.catalog.IndexedGatewayServicesCodec;
 import dev.praetor.model.catalog.IndexedServiceDump;
 import dev.praetor.model.catalog.IndexedServiceDumpCodec;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.intention.IndexedIntentions;
 import dev.praetor.model.intention.IndexedIntentionsCodec;
 import dev.praetor.model.intention.IntentionMatchEntry;
@@ -29,7 +28,6 @@ public final class GatewayMethods {
     /** Lists a gateway's services with wildcards expanded, sorted by name and port. */
     public static final Method<ServiceSpecificRequest, IndexedGatewayServices> GATEWAY_SERVICES = new Method<>(
             "Catalog.GatewayServices",
-            Feature.MESH,
             PermissionRules.of(require(SERVICE, READ, ServiceSpecificRequest::serviceName), filter(SERVICE)),
             RateClass.READ,
             MethodMetrics.NONE.withClientCounter("catalog_gateway_services"),
@@ -40,7 +38,6 @@ public final class GatewayMethods {
     /** Lists the instances of the gateways in front of a service. The request's service kind is the gateway kind. */
     public static final Method<ServiceSpecificRequest, IndexedCheckServiceNodes> SERVICE_GATEWAYS = new Method<>(
             "Internal.ServiceGateways",
-            Feature.MESH,
             PermissionRules.of(
                     require(SERVICE, READ, ServiceSpecificRequest::serviceName), filter(NODE), filter(SERVICE)),
             RateClass.READ,
@@ -51,7 +48,6 @@ public final class GatewayMethods {
     /** Lists the instances of a gateway's services. */
     public static final Method<ServiceSpecificRequest, IndexedServiceDump> GATEWAY_SERVICE_DUMP = new Method<>(
             "Internal.GatewayServiceDump",
-            Feature.MESH,
             PermissionRules.of(
                     require(SERVICE, READ, ServiceSpecificRequest::serviceName), filter(NODE), filter(SERVICE)),
             RateClass.READ,
@@ -62,7 +58,6 @@ public final class GatewayMethods {
     /** Lists the intentions that apply to a gateway's services. */
     public static final Method<IntentionQueryRequest, IndexedIntentions> GATEWAY_INTENTIONS = new Method<>(
             "Internal.GatewayIntentions",
-            Feature.MESH,
             PermissionRules.of(require(SERVICE, READ, GatewayMethods::gatewayName), filter(INTENTION)),
             RateClass.READ,
             Routing.read(),

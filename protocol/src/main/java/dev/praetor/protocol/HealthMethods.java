@@ -14,7 +14,6 @@ import dev.praetor.model.catalog.IndexedCheckServiceNodes;
 import dev.praetor.model.catalog.IndexedCheckServiceNodesCodec;
 import dev.praetor.model.catalog.IndexedHealthChecks;
 import dev.praetor.model.catalog.IndexedHealthChecksCodec;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.request.ChecksInStateRequest;
 import dev.praetor.model.request.ChecksInStateRequestCodec;
 import dev.praetor.model.request.NodeSpecificRequest;
@@ -28,7 +27,6 @@ public final class HealthMethods {
     /** Lists a service's instances with their nodes and checks. */
     public static final Method<ServiceSpecificRequest, IndexedCheckServiceNodes> SERVICE_NODES = new Method<>(
             "Health.ServiceNodes",
-            Feature.BASELINE,
             PermissionRules.of(check(SERVICE, READ), filter(NODE), filter(SERVICE)),
             RateClass.READ,
             MethodMetrics.NONE.withCacheType("health-services").withServiceQueries("health"),
@@ -39,7 +37,6 @@ public final class HealthMethods {
     /** Lists a service's checks. */
     public static final Method<ServiceSpecificRequest, IndexedHealthChecks> SERVICE_CHECKS = new Method<>(
             "Health.ServiceChecks",
-            Feature.BASELINE,
             PermissionRules.of(filter(NODE), filter(SERVICE)),
             RateClass.READ,
             Routing.read(),
@@ -49,7 +46,6 @@ public final class HealthMethods {
     /** Lists the checks of a node and its services. */
     public static final Method<NodeSpecificRequest, IndexedHealthChecks> NODE_CHECKS = new Method<>(
             "Health.NodeChecks",
-            Feature.BASELINE,
             PermissionRules.of(filter(NODE), filter(SERVICE)),
             RateClass.READ,
             Routing.read(),
@@ -59,7 +55,6 @@ public final class HealthMethods {
     /** Lists the checks in a given state. */
     public static final Method<ChecksInStateRequest, IndexedHealthChecks> CHECKS_IN_STATE = new Method<>(
             "Health.ChecksInState",
-            Feature.BASELINE,
             PermissionRules.of(filter(NODE), filter(SERVICE)),
             RateClass.READ,
             Routing.read(),
@@ -69,7 +64,6 @@ public final class HealthMethods {
     /** Lists the instances of all services with their nodes and checks. */
     public static final Method<AllHealthRequest, HealthPage> ALL = new Method<>(
             "Praetor.Health",
-            Feature.BASELINE,
             PermissionRules.of(filter(NODE), filter(SERVICE)),
             RateClass.READ,
             Routing.read(),

@@ -2,7 +2,6 @@ package dev.praetor.protocol;
 
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.heartbeat.AgentReports;
 import dev.praetor.model.heartbeat.AgentReportsCodec;
 import dev.praetor.model.heartbeat.ForceLeaveRequest;
@@ -31,7 +30,6 @@ public final class HeartbeatMethods {
      */
     public static final Method<HeartbeatRequest, HeartbeatResponse> HEARTBEAT = new Method<>(
             "Praetor.Heartbeat",
-            Feature.HEARTBEATS,
             PermissionRules.of(PermissionRule.check(Resource.NODE, Access.WRITE)),
             RateClass.EXEMPT,
             Routing.leaderless(_ -> "", request -> request.writeRequest().token()),
@@ -59,7 +57,6 @@ public final class HeartbeatMethods {
     /** Lists the members that an agent's own pool lacks. It works without a leader. */
     public static final Method<MemberPageRequest, MemberPage> MEMBERS = new Method<>(
             "Praetor.Members",
-            Feature.HEARTBEATS,
             PermissionRules.of(PermissionRule.filter(Resource.NODE)),
             RateClass.READ,
             Routing.<MemberPageRequest>local().harmlessToRepeat(),
@@ -82,7 +79,6 @@ public final class HeartbeatMethods {
     private static Method<ForceLeaveRequest, Boolean> forceLeave(String name, Routing<ForceLeaveRequest> routing) {
         return new Method<>(
                 name,
-                Feature.HEARTBEATS,
                 PermissionRules.of(PermissionRule.require(Resource.OPERATOR, Access.WRITE)),
                 RateClass.WRITE,
                 routing,
@@ -90,15 +86,8 @@ public final class HeartbeatMethods {
                 Codecs.BOOL);
     }
 
-    /** A server sends these only after a heartbeat has passed the feature gate. */
     private static <Q> Method<Q, Boolean> betweenServers(String name, Codec<Q> request) {
         return new Method<>(
-                name,
-                Feature.BASELINE,
-                PermissionRules.none(),
-                RateClass.EXEMPT,
-                Routing.open(_ -> ""),
-                request,
-                Codecs.BOOL);
+                name, PermissionRules.none(), RateClass.EXEMPT, Routing.open(_ -> ""), request, Codecs.BOOL);
     }
 }

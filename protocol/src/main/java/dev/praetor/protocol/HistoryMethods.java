@@ -13,7 +13,6 @@ import static dev.praetor.protocol.PermissionRule.filter;
 import static dev.praetor.protocol.PermissionRule.require;
 
 import dev.praetor.model.acl.rule.Access;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.follow.FollowRequest;
 import dev.praetor.model.follow.FollowRequestCodec;
 import dev.praetor.model.follow.FollowResponse;
@@ -34,13 +33,12 @@ import dev.praetor.model.history.RollbackResponse;
 import dev.praetor.model.history.RollbackResponseCodec;
 import dev.praetor.model.wire.Codecs;
 
-/** The RPC methods of the history journal. Only erasing adds a log command, so only it is gated. */
+/** The RPC methods of the history journal.  */
 public final class HistoryMethods {
 
     /** Lists history records. */
     public static final Method<HistoryRequest, IndexedHistory> LIST = new Method<>(
             "Praetor.History",
-            Feature.BASELINE,
             PermissionRules.of(
                     filter(KEY),
                     filter(NODE),
@@ -57,7 +55,6 @@ public final class HistoryMethods {
     /** Reads the rows of an event stream, now or at the index that a client resumes from. */
     public static final Method<FollowRequest, FollowResponse> FOLLOW = new Method<>(
             "Praetor.Follow",
-            Feature.BASELINE,
             PermissionRules.of(
                     check(KEY, Access.READ), check(KEY, Access.LIST), filter(KEY), filter(NODE), filter(SERVICE)),
             RateClass.READ,
@@ -68,7 +65,6 @@ public final class HistoryMethods {
     /** Restores keys or a config entry to their content at a point. */
     public static final Method<RollbackRequest, RollbackResponse> ROLLBACK = new Method<>(
             "Praetor.Rollback",
-            Feature.BASELINE,
             PermissionRules.of(check(KEY, WRITE), check(SERVICE, WRITE), check(INTENTION, WRITE), check(MESH, WRITE)),
             RateClass.WRITE,
             Routing.write(),
@@ -78,7 +74,6 @@ public final class HistoryMethods {
     /** Erases the past values of keys on all servers. Returns the index of the command. */
     public static final Method<EraseRequest, Long> ERASE = new Method<>(
             "Praetor.EraseHistory",
-            Feature.HISTORY,
             PermissionRules.of(require(OPERATOR, WRITE)),
             RateClass.WRITE,
             Routing.write(),
@@ -91,7 +86,6 @@ public final class HistoryMethods {
      */
     public static final Method<JournalCopyRequest, JournalCopy> COPY = new Method<>(
             "Praetor.CopyJournal",
-            Feature.BASELINE,
             PermissionRules.none(),
             RateClass.EXEMPT,
             Routing.open(_ -> ""),
@@ -101,7 +95,6 @@ public final class HistoryMethods {
     /** Returns whether the receiving server is waiting for the response to exactly this request. */
     public static final Method<JournalCopyRequest, Boolean> CONFIRM_COPY = new Method<>(
             "Praetor.ConfirmJournalCopy",
-            Feature.BASELINE,
             PermissionRules.none(),
             RateClass.EXEMPT,
             Routing.open(_ -> ""),

@@ -7,7 +7,6 @@ import static dev.praetor.model.acl.rule.Resource.SERVICE;
 import static dev.praetor.protocol.PermissionRule.check;
 import static dev.praetor.protocol.PermissionRule.filter;
 
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.intention.IndexedIntentionMatches;
 import dev.praetor.model.intention.IndexedIntentionMatchesCodec;
 import dev.praetor.model.intention.IndexedIntentions;
@@ -28,7 +27,6 @@ public final class IntentionMethods {
     /** Writes or deletes an intention, always in the primary datacenter. Returns its ID if it has one. */
     public static final Method<IntentionRequest, String> APPLY = new Method<>(
             "Intention.Apply",
-            Feature.BASELINE,
             PermissionRules.of(check(INTENTION, WRITE)),
             RateClass.WRITE,
             MethodMetrics.NONE.withTimer("intention.apply"),
@@ -39,7 +37,6 @@ public final class IntentionMethods {
     /** Reads an intention. */
     public static final Method<IntentionQueryRequest, IndexedIntentions> GET = new Method<>(
             "Intention.Get",
-            Feature.BASELINE,
             PermissionRules.of(check(INTENTION, READ)),
             RateClass.READ,
             Routing.read(),
@@ -49,7 +46,6 @@ public final class IntentionMethods {
     /** Lists all intentions. */
     public static final Method<IntentionListRequest, IndexedIntentions> LIST = new Method<>(
             "Intention.List",
-            Feature.BASELINE,
             PermissionRules.of(filter(INTENTION)),
             RateClass.READ,
             Routing.read(),
@@ -59,7 +55,6 @@ public final class IntentionMethods {
     /** Lists the intentions that match the given services. */
     public static final Method<IntentionQueryRequest, IndexedIntentionMatches> MATCH = new Method<>(
             "Intention.Match",
-            Feature.BASELINE,
             PermissionRules.of(check(INTENTION, READ)),
             RateClass.READ,
             Routing.read(),
@@ -69,7 +64,6 @@ public final class IntentionMethods {
     /** Checks whether one service may connect to another. */
     public static final Method<IntentionQueryRequest, IntentionQueryCheckResponse> CHECK = new Method<>(
             "Intention.Check",
-            Feature.BASELINE,
             PermissionRules.of(check(SERVICE, READ)),
             RateClass.READ,
             Routing.read(),

@@ -24,7 +24,6 @@ import dev.praetor.model.event.EventFireRequest;
 import dev.praetor.model.event.EventFireRequestCodec;
 import dev.praetor.model.event.EventFireResponse;
 import dev.praetor.model.event.EventFireResponseCodec;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.operator.KeyringRequest;
 import dev.praetor.model.operator.KeyringRequestCodec;
 import dev.praetor.model.operator.KeyringResponses;
@@ -42,7 +41,6 @@ public final class InternalMethods {
     /** Runs a keyring operation on all members. */
     public static final Method<KeyringRequest, KeyringResponses> KEYRING_OPERATION = new Method<>(
             "Internal.KeyringOperation",
-            Feature.BASELINE,
             PermissionRules.of(
                     requireIf(InternalMethods::listsKeys, KEYRING, READ),
                     requireIf(request -> !listsKeys(request), KEYRING, WRITE)),
@@ -54,7 +52,6 @@ public final class InternalMethods {
     /** Lists all nodes with their services and checks. */
     public static final Method<DCSpecificRequest, IndexedNodeDump> NODE_DUMP = new Method<>(
             "Internal.NodeDump",
-            Feature.BASELINE,
             PermissionRules.of(filter(NODE), filter(SERVICE)),
             RateClass.READ,
             Routing.read(),
@@ -64,7 +61,6 @@ public final class InternalMethods {
     /** Reads a node with its services and checks, if it exists. */
     public static final Method<NodeSpecificRequest, IndexedNodeDump> NODE_INFO = new Method<>(
             "Internal.NodeInfo",
-            Feature.BASELINE,
             PermissionRules.of(filter(NODE), filter(SERVICE)),
             RateClass.READ,
             Routing.read(),
@@ -74,7 +70,6 @@ public final class InternalMethods {
     /** Lists all service instances with their nodes and checks. */
     public static final Method<ServiceDumpRequest, IndexedNodesWithGateways> SERVICE_DUMP = new Method<>(
             "Internal.ServiceDump",
-            Feature.BASELINE,
             PermissionRules.of(filter(NODE), filter(SERVICE)),
             RateClass.READ,
             Routing.read(),
@@ -84,7 +79,6 @@ public final class InternalMethods {
     /** Lists the services exported to a peer. */
     public static final Method<ServiceDumpRequest, IndexedServiceList> EXPORTED_SERVICES_FOR_PEER = new Method<>(
             "Internal.ExportedServicesForPeer",
-            Feature.BASELINE,
             PermissionRules.of(filter(SERVICE)),
             RateClass.READ,
             Routing.read(),
@@ -94,7 +88,6 @@ public final class InternalMethods {
     /** Returns summary counts for the catalog. */
     public static final Method<DCSpecificRequest, CatalogSummary> CATALOG_OVERVIEW = new Method<>(
             "Internal.CatalogOverview",
-            Feature.BASELINE,
             PermissionRules.of(require(OPERATOR, READ)),
             RateClass.READ,
             Routing.read(),
@@ -104,7 +97,6 @@ public final class InternalMethods {
     /** Broadcasts a user event to all agents in a datacenter. */
     public static final Method<EventFireRequest, EventFireResponse> EVENT_FIRE = new Method<>(
             "Internal.EventFire",
-            Feature.BASELINE,
             PermissionRules.of(requireWithPlainError(EVENT, WRITE, EventFireRequest::name)),
             RateClass.WRITE,
             Routing.local(),

@@ -2,7 +2,6 @@ package dev.praetor.protocol;
 
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.join.JoinRequest;
 import dev.praetor.model.join.JoinRequestCodec;
 import dev.praetor.model.join.JoinResponse;
@@ -36,7 +35,6 @@ public final class JoinMethods {
     /** Exchanges a join token's secret for a node's credentials. */
     public static final Method<JoinRequest, JoinResponse> ENROLL = new Method<>(
             "Join.Enroll",
-            Feature.JOIN,
             PermissionRules.none(),
             RateClass.WRITE,
             Routing.openWrite(_ -> ""),
@@ -46,7 +44,6 @@ public final class JoinMethods {
     /** Returns a new certificate followed by the CA's, as PEM. Needs no leader. */
     public static final Method<NodeProof, String> RENEW = new Method<>(
             "Join.Renew",
-            Feature.JOIN,
             PermissionRules.none(),
             RateClass.READ,
             Routing.open(_ -> ""),
@@ -56,7 +53,6 @@ public final class JoinMethods {
     /** Returns the secret of the node's ACL token, creating the token if it is missing. */
     public static final Method<NodeProof, String> AGENT_TOKEN = new Method<>(
             "Join.AgentToken",
-            Feature.JOIN,
             PermissionRules.none(),
             RateClass.WRITE,
             Routing.openWrite(_ -> ""),
@@ -66,7 +62,6 @@ public final class JoinMethods {
     /** Revokes a node for {@code force-leave -prune}, and returns whether it was enrolled. Release 30ddcf6 lacks it. */
     public static final Method<RemoveRequest, Boolean> REMOVE = new Method<>(
             "Join.Remove",
-            Feature.BASELINE,
             PermissionRules.of(PermissionRule.require(Resource.OPERATOR, Access.WRITE)),
             RateClass.WRITE,
             Routing.write(),
@@ -79,7 +74,6 @@ public final class JoinMethods {
             String name, Access access, RateClass rateClass, Codec<R> response) {
         return new Method<>(
                 name,
-                Feature.JOIN,
                 PermissionRules.of(PermissionRule.require(Resource.ACL, access)),
                 rateClass,
                 MethodMetrics.NONE,

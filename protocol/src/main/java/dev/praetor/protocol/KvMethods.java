@@ -8,7 +8,6 @@ import static dev.praetor.protocol.PermissionRule.filter;
 import static dev.praetor.protocol.PermissionRule.requireOnKey;
 
 import dev.praetor.model.acl.rule.Access;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.kv.ExpiringKeyRequest;
 import dev.praetor.model.kv.ExpiringKeyRequestCodec;
 import dev.praetor.model.kv.IndexedDirEntries;
@@ -37,7 +36,6 @@ public final class KvMethods {
      */
     public static final Method<KVSRequest, Boolean> APPLY = new Method<>(
             "KVS.Apply",
-            Feature.BASELINE,
             PermissionRules.of(check(KEY, WRITE)),
             RateClass.WRITE,
             MethodMetrics.NONE.withTimer("kvs.apply"),
@@ -48,7 +46,6 @@ public final class KvMethods {
     /** Reads one key. Returns no entries if it does not exist. */
     public static final Method<KeyRequest, IndexedDirEntries> GET = new Method<>(
             "KVS.Get",
-            Feature.BASELINE,
             PermissionRules.of(requireOnKey(READ, KeyRequest::key)),
             RateClass.READ,
             Routing.read(),
@@ -58,7 +55,6 @@ public final class KvMethods {
     /** Lists all entries under a prefix. */
     public static final Method<KeyRequest, IndexedDirEntries> LIST = new Method<>(
             "KVS.List",
-            Feature.BASELINE,
             PermissionRules.of(check(KEY, Access.LIST), filter(KEY)),
             RateClass.READ,
             Routing.read(),
@@ -68,7 +64,6 @@ public final class KvMethods {
     /** Lists key names, grouped by a separator. */
     public static final Method<KeyListRequest, IndexedKeyList> LIST_KEYS = new Method<>(
             "KVS.ListKeys",
-            Feature.BASELINE,
             PermissionRules.of(check(KEY, Access.LIST), filter(KEY)),
             RateClass.READ,
             Routing.read(),
@@ -78,7 +73,6 @@ public final class KvMethods {
     /** Writes a key with a TTL. Returns false if a check-and-set failed, otherwise true. */
     public static final Method<ExpiringKeyRequest, Boolean> SET_EXPIRING = new Method<>(
             "Praetor.SetExpiringKey",
-            Feature.TTL,
             PermissionRules.of(requireOnKey(WRITE, request -> request.dirEnt().key())),
             RateClass.WRITE,
             MethodMetrics.NONE.withTimer("kvs.apply"),
@@ -89,7 +83,6 @@ public final class KvMethods {
     /** Writes and deletes keys under a prefix in one command. Returns whether anything changed. */
     public static final Method<SyncRequest, Boolean> SYNC = new Method<>(
             "Praetor.SyncKeys",
-            Feature.BASELINE,
             PermissionRules.of(check(KEY, WRITE)),
             RateClass.WRITE,
             Routing.ticketedWrite(),
@@ -99,7 +92,6 @@ public final class KvMethods {
     /** Fails as {@link #SYNC} would, but writes nothing. Returns whether anything would change. */
     public static final Method<SyncRequest, Boolean> CHECK_SYNC = new Method<>(
             "Praetor.CheckSync",
-            Feature.BASELINE,
             PermissionRules.of(check(KEY, READ)),
             RateClass.WRITE,
             Routing.<SyncRequest>write().harmlessToRepeat(),
@@ -109,7 +101,6 @@ public final class KvMethods {
     /** Lists one page of the entries or key names under a prefix, or counts them. */
     public static final Method<KeyPageRequest, KeyPage> PAGE = new Method<>(
             "Praetor.KeyPage",
-            Feature.BASELINE,
             PermissionRules.of(check(KEY, Access.LIST), filter(KEY)),
             RateClass.READ,
             Routing.read(),

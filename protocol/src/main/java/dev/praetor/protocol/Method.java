@@ -1,6 +1,5 @@
 package dev.praetor.protocol;
 
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.wire.Codec;
 
 /**
@@ -8,7 +7,6 @@ import dev.praetor.model.wire.Codec;
  * else lists methods by name.
  *
  * @param name Consul's name for the method, such as {@code KVS.Apply}
- * @param feature the feature that every server must support before the method is served
  * @param permissions the ACL permissions that affect a call
  * @param rateClass the rate limit that a call counts against
  * @param metrics the metrics that a call updates
@@ -16,7 +14,6 @@ import dev.praetor.model.wire.Codec;
  */
 public record Method<Q, R>(
         String name,
-        Feature feature,
         PermissionRules<Q> permissions,
         RateClass rateClass,
         MethodMetrics metrics,
@@ -41,12 +38,11 @@ public record Method<Q, R>(
     /** Declares a method that has no metrics of its own. */
     public Method(
             String name,
-            Feature feature,
             PermissionRules<Q> permissions,
             RateClass rateClass,
             Routing<Q> routing,
             Codec<Q> requestCodec,
             Codec<R> replyCodec) {
-        this(name, feature, permissions, rateClass, MethodMetrics.NONE, routing, requestCodec, replyCodec);
+        this(name, permissions, rateClass, MethodMetrics.NONE, routing, requestCodec, replyCodec);
     }
 }

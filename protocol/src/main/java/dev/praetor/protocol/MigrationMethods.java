@@ -4,7 +4,6 @@ import static dev.praetor.model.acl.rule.Access.WRITE;
 import static dev.praetor.model.acl.rule.Resource.ACL;
 import static dev.praetor.protocol.PermissionRule.require;
 
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.migration.MigrationRequest;
 import dev.praetor.model.migration.MigrationRequestCodec;
 import dev.praetor.model.migration.MigrationStatus;
@@ -18,7 +17,6 @@ public final class MigrationMethods {
     /** Returns the progress, which only the leader knows. */
     public static final Method<DCSpecificRequest, MigrationStatus> STATUS = new Method<>(
             "Praetor.MigrationStatus",
-            Feature.MIGRATION,
             PermissionRules.of(require(ACL, WRITE)),
             RateClass.READ,
             Routing.sideEffectRead(),
@@ -28,7 +26,6 @@ public final class MigrationMethods {
     /** Takes over from Consul. Idempotent. */
     public static final Method<MigrationRequest, MigrationStatus> RUN = new Method<>(
             "Praetor.MigrationRun",
-            Feature.MIGRATION,
             PermissionRules.of(require(ACL, WRITE)),
             RateClass.WRITE,
             Routing.write(),
@@ -38,7 +35,6 @@ public final class MigrationMethods {
     /** Hands the datacenter back to Consul or, with {@code Keep}, resolves a conflict. Idempotent. */
     public static final Method<MigrationRequest, MigrationStatus> BACK = new Method<>(
             "Praetor.MigrationBack",
-            Feature.MIGRATION,
             PermissionRules.of(require(ACL, WRITE)),
             RateClass.WRITE,
             Routing.write(),
@@ -46,4 +42,9 @@ public final class MigrationMethods {
             MigrationStatusCodec.INSTANCE);
 
     private MigrationMethods() {}
+
+    /** Returns whether a method is one of these, which Praetor's servers handle in every phase. */
+    public static boolean includes(Method<?, ?> method) {
+        return method.equals(STATUS) || method.equals(RUN) || method.equals(BACK);
+    }
 }

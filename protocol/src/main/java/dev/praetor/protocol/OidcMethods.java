@@ -10,7 +10,6 @@ import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.acl.ACLTokenCodec;
 import dev.praetor.model.acl.OidcMethodName;
 import dev.praetor.model.acl.OidcMethodNameCodec;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.DCSpecificRequestCodec;
 import dev.praetor.model.wire.Codecs;
@@ -25,7 +24,6 @@ public final class OidcMethods {
     /** Lists the OIDC auth methods, sorted by name. */
     public static final Method<DCSpecificRequest, List<OidcMethodName>> LIST = new Method<>(
             "Praetor.OIDCMethods",
-            Feature.OIDC,
             PermissionRules.none(),
             RateClass.READ,
             Routing.openRead(),
@@ -35,7 +33,6 @@ public final class OidcMethods {
     /** Starts a login, which the leader remembers until the callback. */
     public static final Method<ACLOIDCAuthURLRequest, ACLOIDCAuthURLResponse> AUTH_URL = new Method<>(
             "ACL.OIDCAuthURL",
-            Feature.OIDC,
             PermissionRules.none(),
             RateClass.WRITE,
             Routing.openWrite(ACLOIDCAuthURLRequest::datacenter),
@@ -45,7 +42,6 @@ public final class OidcMethods {
     /** Exchanges an authorization code for a token. */
     public static final Method<ACLOIDCCallbackRequest, ACLToken> CALLBACK = new Method<>(
             "ACL.OIDCCallback",
-            Feature.OIDC,
             PermissionRules.none(),
             RateClass.WRITE,
             Routing.openWrite(ACLOIDCCallbackRequest::datacenter),

@@ -5,7 +5,6 @@ import static dev.praetor.model.acl.rule.Access.WRITE;
 import static dev.praetor.model.acl.rule.Resource.OPERATOR;
 import static dev.praetor.protocol.PermissionRule.require;
 
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.operator.AutopilotConfig;
 import dev.praetor.model.operator.AutopilotConfigCodec;
 import dev.praetor.model.operator.AutopilotHealthReply;
@@ -34,7 +33,6 @@ public final class OperatorMethods {
     /** Returns the Raft configuration. */
     public static final Method<DCSpecificRequest, RaftConfigurationResponse> RAFT_GET_CONFIGURATION = new Method<>(
             "Operator.RaftGetConfiguration",
-            Feature.BASELINE,
             PermissionRules.of(require(OPERATOR, READ)),
             RateClass.EXEMPT,
             Routing.read(),
@@ -44,7 +42,6 @@ public final class OperatorMethods {
     /** Removes a Raft peer by address. */
     public static final Method<RaftRemovePeerRequest, Nothing> RAFT_REMOVE_PEER_BY_ADDRESS = new Method<>(
             "Operator.RaftRemovePeerByAddress",
-            Feature.BASELINE,
             PermissionRules.of(require(OPERATOR, WRITE)),
             RateClass.EXEMPT,
             Routing.write(),
@@ -54,7 +51,6 @@ public final class OperatorMethods {
     /** Removes a Raft peer by ID. */
     public static final Method<RaftRemovePeerRequest, Nothing> RAFT_REMOVE_PEER_BY_ID = new Method<>(
             "Operator.RaftRemovePeerByID",
-            Feature.BASELINE,
             PermissionRules.of(require(OPERATOR, WRITE)),
             RateClass.EXEMPT,
             Routing.write(),
@@ -64,7 +60,6 @@ public final class OperatorMethods {
     /** Transfers leadership to another server. A Praetor extension; Consul uses gRPC for this. */
     public static final Method<LeaderTransferRequest, Boolean> TRANSFER_LEADER = new Method<>(
             "Operator.TransferLeader",
-            Feature.BASELINE,
             PermissionRules.of(require(OPERATOR, WRITE)),
             RateClass.EXEMPT,
             Routing.write(),
@@ -74,7 +69,6 @@ public final class OperatorMethods {
     /** Returns the autopilot configuration. */
     public static final Method<DCSpecificRequest, AutopilotConfig> AUTOPILOT_GET_CONFIGURATION = new Method<>(
             "Operator.AutopilotGetConfiguration",
-            Feature.BASELINE,
             PermissionRules.of(require(OPERATOR, READ)),
             RateClass.EXEMPT,
             Routing.read(),
@@ -84,7 +78,6 @@ public final class OperatorMethods {
     /** Replaces the autopilot configuration. Returns false unless check-and-set is used. */
     public static final Method<AutopilotSetConfigRequest, Boolean> AUTOPILOT_SET_CONFIGURATION = new Method<>(
             "Operator.AutopilotSetConfiguration",
-            Feature.BASELINE,
             PermissionRules.of(require(OPERATOR, WRITE)),
             RateClass.EXEMPT,
             Routing.write(),
@@ -94,7 +87,6 @@ public final class OperatorMethods {
     /** Returns the leader's view of server health. */
     public static final Method<DCSpecificRequest, AutopilotHealthReply> SERVER_HEALTH = new Method<>(
             "Operator.ServerHealth",
-            Feature.BASELINE,
             PermissionRules.of(require(OPERATOR, READ)),
             RateClass.EXEMPT,
             Routing.read(),
@@ -104,7 +96,6 @@ public final class OperatorMethods {
     /** Returns the leader's full autopilot state. */
     public static final Method<DCSpecificRequest, AutopilotState> AUTOPILOT_STATE = new Method<>(
             "Operator.AutopilotState",
-            Feature.BASELINE,
             PermissionRules.of(require(OPERATOR, READ)),
             RateClass.EXEMPT,
             Routing.read(),
@@ -114,7 +105,6 @@ public final class OperatorMethods {
     /** Returns catalog usage counts. */
     public static final Method<OperatorUsageRequest, Usage> USAGE = new Method<>(
             "Operator.Usage",
-            Feature.BASELINE,
             PermissionRules.of(require(OPERATOR, READ)),
             RateClass.EXEMPT,
             Routing.<OperatorUsageRequest>local().harmlessToRepeat(),

@@ -6,7 +6,6 @@ import static dev.praetor.protocol.PermissionRule.require;
 
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.peering.IndexedExportedServiceList;
 import dev.praetor.model.peering.IndexedExportedServiceListCodec;
 import dev.praetor.model.peering.IndexedPeeredServiceList;
@@ -57,7 +56,6 @@ public final class PeeringMethods {
     /** Lists the services that peers export to this cluster, by name and peer. */
     public static final Method<PeeringQuery, IndexedPeeredServiceList> IMPORTED_SERVICES = new Method<>(
             "Peering.ImportedServices",
-            Feature.SERVICE_LIST,
             PermissionRules.of(require(Resource.MESH, Access.READ)),
             RateClass.READ,
             Routing.read(),
@@ -74,7 +72,6 @@ public final class PeeringMethods {
     /** Exchanges a token's establishment secret for a stream secret. */
     public static final Method<SecretExchange, String> EXCHANGE_SECRET = new Method<>(
             "Peering.ExchangeSecret",
-            Feature.PEERING,
             PermissionRules.none(),
             RateClass.WRITE,
             Routing.openWrite(_ -> ""),
@@ -84,7 +81,6 @@ public final class PeeringMethods {
     /** Lists the mesh services that are exported to each peer. */
     public static final Method<DCSpecificRequest, IndexedExportedServiceList> EXPORTED_PEERED_SERVICES = new Method<>(
             "Internal.ExportedPeeredServices",
-            Feature.BASELINE,
             PermissionRules.of(filter(Resource.SERVICE)),
             RateClass.READ,
             Routing.read(),
@@ -94,7 +90,6 @@ public final class PeeringMethods {
     /** Lists the imported mesh services. Needs write access to any service. */
     public static final Method<DCSpecificRequest, IndexedPeeredServiceList> PEERED_UPSTREAMS = new Method<>(
             "Internal.PeeredUpstreams",
-            Feature.BASELINE,
             PermissionRules.of(check(Resource.SERVICE, Access.WRITE)),
             RateClass.READ,
             Routing.read(),
@@ -105,19 +100,12 @@ public final class PeeringMethods {
 
     private static <R> Method<PeeringQuery, R> read(String name, PermissionRule<PeeringQuery> rule, Codec<R> response) {
         return new Method<>(
-                name,
-                Feature.PEERING,
-                PermissionRules.of(rule),
-                RateClass.READ,
-                Routing.read(),
-                PeeringQueryCodec.INSTANCE,
-                response);
+                name, PermissionRules.of(rule), RateClass.READ, Routing.read(), PeeringQueryCodec.INSTANCE, response);
     }
 
     private static <R> Method<PeeringRequest, R> write(String name, Codec<R> response) {
         return new Method<>(
                 name,
-                Feature.PEERING,
                 PermissionRules.of(require(Resource.PEERING, Access.WRITE)),
                 RateClass.WRITE,
                 Routing.write(),

@@ -23,7 +23,6 @@ import dev.praetor.model.explain.IndexedHealthExplanation;
 import dev.praetor.model.explain.IndexedHealthExplanationCodec;
 import dev.praetor.model.explain.IndexedListingExplanation;
 import dev.praetor.model.explain.IndexedListingExplanationCodec;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.search.IndexedSearchResult;
 import dev.praetor.model.search.IndexedSearchResultCodec;
 import dev.praetor.model.search.SearchRequest;
@@ -39,7 +38,6 @@ public final class PraetorMethods {
     /** Searches keys, values and names for a string. */
     public static final Method<SearchRequest, IndexedSearchResult> SEARCH = new Method<>(
             "Praetor.Search",
-            Feature.BASELINE,
             PermissionRules.of(filter(KEY), filter(NODE), filter(SERVICE), filter(SESSION)),
             RateClass.READ,
             Routing.read(),
@@ -49,7 +47,6 @@ public final class PraetorMethods {
     /** Explains why a service or node is not passing. */
     public static final Method<ExplainHealthRequest, IndexedHealthExplanation> EXPLAIN_HEALTH = new Method<>(
             "Praetor.ExplainHealth",
-            Feature.BASELINE,
             PermissionRules.of(filter(NODE), filter(SERVICE)),
             RateClass.READ,
             Routing.read(),
@@ -59,7 +56,6 @@ public final class PraetorMethods {
     /** Explains why a token is allowed or denied access. */
     public static final Method<ExplainAccessRequest, List<ExplainedAccess>> EXPLAIN_ACCESS = new Method<>(
             "Praetor.ExplainAccess",
-            Feature.BASELINE,
             PermissionRules.of(requireIf(request -> !request.accessorId().isEmpty(), ACL, READ)),
             RateClass.READ,
             Routing.read(),
@@ -69,7 +65,6 @@ public final class PraetorMethods {
     /** Explains why a node or instance is listed. */
     public static final Method<ExplainListingRequest, IndexedListingExplanation> EXPLAIN_LISTING = new Method<>(
             "Praetor.ExplainListing",
-            Feature.BASELINE,
             PermissionRules.of(require(NODE, READ, ExplainListingRequest::node), check(SERVICE, READ)),
             RateClass.READ,
             Routing.read(),

@@ -1,6 +1,5 @@
 package dev.praetor.protocol;
 
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.probe.ProbeReports;
 import dev.praetor.model.probe.ProbeReportsCodec;
 import dev.praetor.model.probe.ProbeSession;
@@ -13,8 +12,6 @@ import dev.praetor.model.wire.Codecs;
 /**
  * The RPC methods with which the leader runs checks on other servers. They take no token. A server accepts orders only
  * in a session that its Raft leader has confirmed, and results travel only in responses to the leader's own calls.
- *
- * <p>The leader consults the feature gate before it opens a session, so the receiver does not.
  */
 public final class ProbeMethods {
 
@@ -33,13 +30,6 @@ public final class ProbeMethods {
     private ProbeMethods() {}
 
     private static <Q, R> Method<Q, R> betweenServers(String name, Codec<Q> request, Codec<R> response) {
-        return new Method<>(
-                name,
-                Feature.BASELINE,
-                PermissionRules.none(),
-                RateClass.EXEMPT,
-                Routing.open(_ -> ""),
-                request,
-                response);
+        return new Method<>(name, PermissionRules.none(), RateClass.EXEMPT, Routing.open(_ -> ""), request, response);
     }
 }

@@ -10,7 +10,6 @@ import static dev.praetor.protocol.PermissionRule.check;
 import static dev.praetor.protocol.PermissionRule.filter;
 import static dev.praetor.protocol.PermissionRule.redact;
 
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.query.IndexedPreparedQueries;
 import dev.praetor.model.query.IndexedPreparedQueriesCodec;
 import dev.praetor.model.query.PreparedQueryExecuteRemoteRequest;
@@ -35,7 +34,6 @@ public final class QueryMethods {
     /** Creates, updates or deletes a query and returns its ID. */
     public static final Method<PreparedQueryRequest, String> APPLY = new Method<>(
             "PreparedQuery.Apply",
-            Feature.BASELINE,
             PermissionRules.of(check(QUERY, WRITE)),
             RateClass.WRITE,
             MethodMetrics.NONE.withTimer("prepared-query.apply"),
@@ -46,7 +44,6 @@ public final class QueryMethods {
     /** Reads a query by ID. */
     public static final Method<PreparedQuerySpecificRequest, IndexedPreparedQueries> GET = new Method<>(
             "PreparedQuery.Get",
-            Feature.BASELINE,
             PermissionRules.of(check(QUERY, READ), redact(ACL, WRITE)),
             RateClass.READ,
             Routing.read(),
@@ -56,7 +53,6 @@ public final class QueryMethods {
     /** Lists all queries. */
     public static final Method<DCSpecificRequest, IndexedPreparedQueries> LIST = new Method<>(
             "PreparedQuery.List",
-            Feature.BASELINE,
             PermissionRules.of(filter(QUERY), redact(ACL, WRITE)),
             RateClass.READ,
             Routing.read(),
@@ -66,7 +62,6 @@ public final class QueryMethods {
     /** Returns the query that a name resolves to, with its template rendered. */
     public static final Method<PreparedQueryExecuteRequest, PreparedQueryExplainResponse> EXPLAIN = new Method<>(
             "PreparedQuery.Explain",
-            Feature.BASELINE,
             PermissionRules.of(check(QUERY, READ), redact(ACL, WRITE)),
             RateClass.READ,
             MethodMetrics.NONE.withTimer("prepared-query.explain"),
@@ -80,7 +75,6 @@ public final class QueryMethods {
      */
     public static final Method<PreparedQueryExecuteRequest, PreparedQueryExecuteResponse> EXECUTE = new Method<>(
             "PreparedQuery.Execute",
-            Feature.BASELINE,
             PermissionRules.of(filter(NODE), filter(SERVICE)),
             RateClass.READ,
             MethodMetrics.NONE.withTimer("prepared-query.execute"),
@@ -92,7 +86,6 @@ public final class QueryMethods {
     public static final Method<PreparedQueryExecuteRemoteRequest, PreparedQueryExecuteResponse> EXECUTE_REMOTE =
             new Method<>(
                     "PreparedQuery.ExecuteRemote",
-                    Feature.BASELINE,
                     PermissionRules.of(filter(NODE), filter(SERVICE)),
                     RateClass.READ,
                     Routing.<PreparedQueryExecuteRemoteRequest>read().resolvingOwnToken(),

@@ -7,7 +7,6 @@ import static dev.praetor.protocol.PermissionRule.check;
 
 import dev.praetor.model.doctor.Finding;
 import dev.praetor.model.doctor.FindingCodec;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.join.GossipAccess;
 import dev.praetor.model.join.GossipAccessCodec;
 import dev.praetor.model.join.NodeProof;
@@ -28,14 +27,13 @@ import dev.praetor.model.wire.Codecs;
 import java.util.List;
 
 /**
- * The RPC methods that work without a leader: diagnosis and recovery from lost quorum. They bypass the feature gate,
- * which needs every server, and resolve tokens themselves, because a restarted server may not have applied its log.
+ * The RPC methods that work without a leader: diagnosis and recovery from lost quorum. They resolve tokens
+ * themselves, because a restarted server may not have applied its log.
  */
 public final class RecoveryMethods {
     /** Returns the receiving server's report on itself. */
     public static final Method<DCSpecificRequest, ServerStatus> STATUS = new Method<>(
             "Praetor.ServerStatus",
-            Feature.BASELINE,
             PermissionRules.none(),
             RateClass.EXEMPT,
             Routing.open(_ -> ""),
@@ -45,7 +43,6 @@ public final class RecoveryMethods {
     /** Returns the findings of {@code doctor} that concern the servers. */
     public static final Method<DCSpecificRequest, List<Finding>> DOCTOR = new Method<>(
             "Praetor.Doctor",
-            Feature.BASELINE,
             PermissionRules.of(check(OPERATOR, READ)),
             RateClass.EXEMPT,
             Routing.leaderless(
@@ -56,7 +53,6 @@ public final class RecoveryMethods {
     /** Returns the findings about the tasks that run on the leader. Releases before 0.7.0 lack it. */
     public static final Method<DCSpecificRequest, List<Finding>> LEADER_FINDINGS = new Method<>(
             "Praetor.LeaderFindings",
-            Feature.BASELINE,
             PermissionRules.of(check(OPERATOR, READ)),
             RateClass.EXEMPT,
             Routing.leaderless(
@@ -67,7 +63,6 @@ public final class RecoveryMethods {
     /** Returns the receiving server's settings, which {@code doctor} compares. Releases before 0.5.0 lack it. */
     public static final Method<DCSpecificRequest, SettingsReport> SETTINGS = new Method<>(
             "Praetor.ServerSettings",
-            Feature.BASELINE,
             PermissionRules.of(check(OPERATOR, READ)),
             RateClass.EXEMPT,
             Routing.leaderless(
@@ -78,7 +73,6 @@ public final class RecoveryMethods {
     /** Plans a recovery from lost quorum. */
     public static final Method<DCSpecificRequest, RecoveryPlan> PLAN = new Method<>(
             "Praetor.RecoveryPlan",
-            Feature.BASELINE,
             PermissionRules.of(check(OPERATOR, READ)),
             RateClass.EXEMPT,
             Routing.leaderless(
@@ -89,7 +83,6 @@ public final class RecoveryMethods {
     /** Recovers from lost quorum. */
     public static final Method<RecoveryRequest, RecoveryResult> RECOVER = new Method<>(
             "Praetor.Recover",
-            Feature.BASELINE,
             PermissionRules.of(check(OPERATOR, WRITE)),
             RateClass.EXEMPT,
             Routing.leaderless(
@@ -101,7 +94,6 @@ public final class RecoveryMethods {
     /** Returns the receiving server's gossip keys to an enrolled node. */
     public static final Method<NodeProof, GossipAccess> GOSSIP_ACCESS = new Method<>(
             "Praetor.GossipAccess",
-            Feature.BASELINE,
             PermissionRules.none(),
             RateClass.READ,
             Routing.open(_ -> ""),

@@ -5,7 +5,6 @@ import static dev.praetor.model.acl.rule.Access.WRITE;
 import static dev.praetor.model.acl.rule.Resource.OPERATOR;
 import static dev.praetor.protocol.PermissionRule.require;
 
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.replicas.CompareRequest;
 import dev.praetor.model.replicas.CompareRequestCodec;
 import dev.praetor.model.replicas.HashRequest;
@@ -17,12 +16,11 @@ import dev.praetor.model.replicas.ReplicaReportCodec;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.DCSpecificRequestCodec;
 
-/** The RPC methods that compare the servers' states. They store nothing and work with mixed releases, so they are not gated. */
+/** The RPC methods that compare the servers' states.  They store nothing. */
 public final class ReplicaMethods {
     /** Runs a comparison, which can lead to a repair. */
     public static final Method<CompareRequest, ReplicaReport> COMPARE = new Method<>(
             "Praetor.CompareReplicas",
-            Feature.BASELINE,
             PermissionRules.of(require(OPERATOR, WRITE)),
             RateClass.EXEMPT,
             Routing.write(),
@@ -32,7 +30,6 @@ public final class ReplicaMethods {
     /** Returns the last comparison. */
     public static final Method<DCSpecificRequest, ReplicaReport> REPORT = new Method<>(
             "Praetor.ReplicaReport",
-            Feature.BASELINE,
             PermissionRules.of(require(OPERATOR, READ)),
             RateClass.EXEMPT,
             Routing.read(),
@@ -42,7 +39,6 @@ public final class ReplicaMethods {
     /** Returns the receiving server's hashes to a caller that knows the checkpoint's ID from the Raft log. */
     public static final Method<HashRequest, HashResponse> HASHES = new Method<>(
             "Praetor.ReplicaHashes",
-            Feature.BASELINE,
             PermissionRules.none(),
             RateClass.EXEMPT,
             Routing.open(_ -> ""),

@@ -2,7 +2,6 @@ package dev.praetor.protocol;
 
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.heartbeat.RestartNotice;
 import dev.praetor.model.heartbeat.RestartNoticeCodec;
 import dev.praetor.model.wire.Codecs;
@@ -10,10 +9,7 @@ import dev.praetor.model.wire.Codecs;
 /** The RPC methods of a planned restart. Each returns false if the notice does not name a live client agent. */
 public final class RestartMethods {
 
-    /**
-     * Opens the agent's restart window on the leader, which passes the notice to the other servers. The endpoint checks
-     * {@link Feature#RESTARTS} itself, because the gate would reject the call while a server is down.
-     */
+    /** Opens the agent's restart window on the leader, which passes the notice to the other servers. */
     public static final Method<RestartNotice, Boolean> PLAN =
             declare("Praetor.PlanRestart", Routing.<RestartNotice>write().harmlessToRepeat());
 
@@ -28,7 +24,6 @@ public final class RestartMethods {
     private static Method<RestartNotice, Boolean> declare(String name, Routing<RestartNotice> routing) {
         return new Method<>(
                 name,
-                Feature.BASELINE,
                 PermissionRules.of(PermissionRule.require(Resource.NODE, Access.WRITE, RestartNotice::node)),
                 RateClass.EXEMPT,
                 routing,

@@ -5,7 +5,6 @@ import static dev.praetor.model.acl.rule.Resource.SESSION;
 import static dev.praetor.protocol.PermissionRule.check;
 import static dev.praetor.protocol.PermissionRule.filter;
 
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.request.NodeSpecificRequest;
 import dev.praetor.model.request.NodeSpecificRequestCodec;
 import dev.praetor.model.request.SessionSpecificRequest;
@@ -22,7 +21,6 @@ public final class SessionMethods {
     /** Creates a session and returns its ID, or destroys a session. */
     public static final Method<SessionRequest, String> APPLY = new Method<>(
             "Session.Apply",
-            Feature.BASELINE,
             PermissionRules.of(check(SESSION, WRITE)),
             RateClass.WRITE,
             MethodMetrics.NONE.withTimer("session.apply"),
@@ -33,7 +31,6 @@ public final class SessionMethods {
     /** Reads a session, if it exists. */
     public static final Method<SessionSpecificRequest, IndexedSessions> GET = new Method<>(
             "Session.Get",
-            Feature.BASELINE,
             PermissionRules.of(filter(SESSION)),
             RateClass.READ,
             Routing.read(),
@@ -43,7 +40,6 @@ public final class SessionMethods {
     /** Lists all sessions. */
     public static final Method<SessionSpecificRequest, IndexedSessions> LIST = new Method<>(
             "Session.List",
-            Feature.BASELINE,
             PermissionRules.of(filter(SESSION)),
             RateClass.READ,
             Routing.read(),
@@ -53,7 +49,6 @@ public final class SessionMethods {
     /** Lists a node's sessions. */
     public static final Method<NodeSpecificRequest, IndexedSessions> NODE_SESSIONS = new Method<>(
             "Session.NodeSessions",
-            Feature.BASELINE,
             PermissionRules.of(filter(SESSION)),
             RateClass.READ,
             Routing.read(),
@@ -63,7 +58,6 @@ public final class SessionMethods {
     /** Resets a session's TTL. Returns no session if the ID is unknown. */
     public static final Method<SessionSpecificRequest, IndexedSessions> RENEW = new Method<>(
             "Session.Renew",
-            Feature.BASELINE,
             PermissionRules.of(check(SESSION, WRITE)),
             RateClass.WRITE,
             MethodMetrics.NONE.withTimer("session.renew"),

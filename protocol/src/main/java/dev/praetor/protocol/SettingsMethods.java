@@ -1,6 +1,5 @@
 package dev.praetor.protocol;
 
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.settings.SettingsOffer;
 import dev.praetor.model.settings.SettingsOfferCodec;
 import dev.praetor.model.wire.Codecs;
@@ -15,7 +14,6 @@ public final class SettingsMethods {
      */
     public static final Method<SettingsOffer, Boolean> OFFER = new Method<>(
             "Praetor.OfferSettings",
-            Feature.SETTINGS,
             PermissionRules.none(),
             RateClass.WRITE,
             Routing.open(_ -> ""),
@@ -25,7 +23,6 @@ public final class SettingsMethods {
     /** Returns whether an offer is the receiving server's current one. */
     public static final Method<SettingsOffer, Boolean> CONFIRM = new Method<>(
             "Praetor.ConfirmSettings",
-            Feature.SETTINGS,
             PermissionRules.none(),
             RateClass.READ,
             Routing.open(_ -> ""),
@@ -35,13 +32,9 @@ public final class SettingsMethods {
     /**
      * Makes the leader replace the cluster's settings with a server's files, after calling {@link #CONFIRM_ADOPTION}.
      * Returns whether the stored settings changed.
-     *
-     * <p>The caller checks {@link Feature#SETTINGS_ADOPT} for this method and the next two. The gate would reject them
-     * while a server is down, which is when servers are replaced.
      */
     public static final Method<SettingsOffer, Boolean> ADOPT = new Method<>(
             "Praetor.AdoptSettings",
-            Feature.BASELINE,
             PermissionRules.none(),
             RateClass.WRITE,
             Routing.open(_ -> ""),
@@ -51,7 +44,6 @@ public final class SettingsMethods {
     /** Returns whether an operator is waiting for the receiving server's files to be adopted. */
     public static final Method<SettingsOffer, Boolean> CONFIRM_ADOPTION = new Method<>(
             "Praetor.ConfirmAdoption",
-            Feature.BASELINE,
             PermissionRules.none(),
             RateClass.READ,
             Routing.open(_ -> ""),
@@ -61,7 +53,6 @@ public final class SettingsMethods {
     /** Returns the index that a server must apply to have the current settings. Fails on a follower. */
     public static final Method<Nothing, Long> INDEX = new Method<>(
             "Praetor.SettingsIndex",
-            Feature.BASELINE,
             PermissionRules.none(),
             RateClass.READ,
             Routing.open(_ -> ""),

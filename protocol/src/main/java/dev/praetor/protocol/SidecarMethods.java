@@ -10,7 +10,6 @@ import static dev.praetor.protocol.PermissionRule.require;
 
 import dev.praetor.model.catalog.IndexedServiceList;
 import dev.praetor.model.catalog.IndexedServiceListCodec;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.mesh.IndexedServiceTopology;
 import dev.praetor.model.mesh.IndexedServiceTopologyCodec;
 import dev.praetor.model.mesh.ManualVirtualIpsRequest;
@@ -27,7 +26,6 @@ public final class SidecarMethods {
     /** Lists the services that intentions allow a service to call, sorted by name. */
     public static final Method<ServiceSpecificRequest, IndexedServiceList> INTENTION_UPSTREAMS = new Method<>(
             "Internal.IntentionUpstreams",
-            Feature.MESH,
             PermissionRules.of(filter(SERVICE)),
             RateClass.READ,
             Routing.read(),
@@ -38,7 +36,6 @@ public final class SidecarMethods {
     public static final Method<ServiceSpecificRequest, IndexedServiceList> INTENTION_UPSTREAMS_DESTINATION =
             new Method<>(
                     "Internal.IntentionUpstreamsDestination",
-                    Feature.MESH,
                     PermissionRules.of(filter(SERVICE)),
                     RateClass.READ,
                     Routing.read(),
@@ -48,7 +45,6 @@ public final class SidecarMethods {
     /** Reads a service's upstreams and downstreams. */
     public static final Method<ServiceSpecificRequest, IndexedServiceTopology> SERVICE_TOPOLOGY = new Method<>(
             "Internal.ServiceTopology",
-            Feature.MESH,
             PermissionRules.of(
                     require(SERVICE, READ, ServiceSpecificRequest::serviceName), filter(NODE), filter(SERVICE)),
             RateClass.READ,
@@ -59,7 +55,6 @@ public final class SidecarMethods {
     /** Returns a service's virtual IP, or an empty string. Does not block. */
     public static final Method<ServiceSpecificRequest, String> VIRTUAL_IP_FOR_SERVICE = new Method<>(
             "Catalog.VirtualIPForService",
-            Feature.MESH,
             PermissionRules.of(require(SERVICE, READ, ServiceSpecificRequest::serviceName)),
             RateClass.READ,
             Routing.read(),
@@ -70,7 +65,6 @@ public final class SidecarMethods {
     public static final Method<ManualVirtualIpsRequest, ManualVirtualIpsResponse> ASSIGN_MANUAL_VIRTUAL_IPS =
             new Method<>(
                     "Internal.AssignManualServiceVIPs",
-                    Feature.MESH,
                     PermissionRules.of(require(MESH, WRITE)),
                     RateClass.WRITE,
                     MethodMetrics.NONE.withClientCounter("service_virtual_ips"),

@@ -1,6 +1,5 @@
 package dev.praetor.protocol;
 
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.operator.RaftStats;
 import dev.praetor.model.operator.RaftStatsCodec;
 import dev.praetor.model.request.DCSpecificRequest;
@@ -14,7 +13,6 @@ public final class StatusMethods {
     /** Checks that a server responds. */
     public static final Method<Nothing, Nothing> PING = new Method<>(
             "Status.Ping",
-            Feature.BASELINE,
             PermissionRules.none(),
             RateClass.EXEMPT,
             Routing.<Nothing>open(request -> "").harmlessToRepeat(),
@@ -24,7 +22,6 @@ public final class StatusMethods {
     /** Returns the leader's address, or an empty string if there is no leader. */
     public static final Method<DCSpecificRequest, String> LEADER = new Method<>(
             "Status.Leader",
-            Feature.BASELINE,
             PermissionRules.none(),
             RateClass.EXEMPT,
             Routing.<DCSpecificRequest>open(DCSpecificRequest::datacenter).harmlessToRepeat(),
@@ -34,7 +31,6 @@ public final class StatusMethods {
     /** Returns the addresses of the Raft peers. */
     public static final Method<DCSpecificRequest, List<String>> PEERS = new Method<>(
             "Status.Peers",
-            Feature.BASELINE,
             PermissionRules.none(),
             RateClass.EXEMPT,
             Routing.<DCSpecificRequest>open(DCSpecificRequest::datacenter).harmlessToRepeat(),
@@ -44,7 +40,6 @@ public final class StatusMethods {
     /** Returns the Raft stats of the receiving server. */
     public static final Method<Nothing, RaftStats> RAFT_STATS = new Method<>(
             "Status.RaftStats",
-            Feature.BASELINE,
             PermissionRules.none(),
             RateClass.EXEMPT,
             Routing.open(request -> ""),

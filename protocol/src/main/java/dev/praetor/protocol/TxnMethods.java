@@ -9,7 +9,6 @@ import static dev.praetor.protocol.PermissionRule.check;
 import static dev.praetor.protocol.PermissionRule.filter;
 
 import dev.praetor.model.acl.rule.Access;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.txn.TxnReadRequest;
 import dev.praetor.model.txn.TxnReadRequestCodec;
 import dev.praetor.model.txn.TxnReadResponse;
@@ -25,7 +24,6 @@ public final class TxnMethods {
     /** Runs a transaction that may write. */
     public static final Method<TxnRequest, TxnResponse> APPLY = new Method<>(
             "Txn.Apply",
-            Feature.BASELINE,
             PermissionRules.of(
                     check(KEY, Access.READ),
                     check(KEY, Access.WRITE),
@@ -45,7 +43,6 @@ public final class TxnMethods {
     /** Runs a read-only transaction. */
     public static final Method<TxnReadRequest, TxnReadResponse> READ = new Method<>(
             "Txn.Read",
-            Feature.BASELINE,
             PermissionRules.of(check(KEY, Access.READ), filter(KEY), filter(NODE), filter(SERVICE)),
             RateClass.READ,
             MethodMetrics.NONE.withTimer("txn.read"),

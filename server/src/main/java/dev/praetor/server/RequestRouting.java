@@ -4,13 +4,11 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.Leadership;
 import dev.praetor.model.error.ErrorCode;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.migration.MigrationRecord;
 import dev.praetor.model.migration.StoredMigration;
 import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.Router;
-import dev.praetor.protocol.Routing;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.auth.Permissions;
@@ -32,7 +30,6 @@ import dev.praetor.server.dispatch.Services;
 import dev.praetor.server.dispatch.StreamTokens;
 import dev.praetor.server.endpoint.acl.AclInitializer;
 import dev.praetor.server.failing.FailingEntries;
-import dev.praetor.server.feature.FeatureGate;
 import dev.praetor.server.module.ProxySettingsValidator;
 import dev.praetor.server.module.Relay;
 import dev.praetor.server.module.ServerTools;
@@ -133,7 +130,7 @@ final class RequestRouting implements Router, AutoCloseable {
                 settings.primary(),
                 settings.acl(),
                 consensus,
-                this::requireFeature,
+                this::dispatch,
                 datacenters::names,
                 tools.clock(),
                 tools.timers(),
@@ -171,27 +168,12 @@ final class RequestRouting implements Router, AutoCloseable {
         return observer.receive(method, request, () -> {
             Q addressed =
                     settings.primary().redirect(method, request, settings.acl().enabled());
-            return requireFeature(method, addressed, caller);
+            return dispatch(method, addressed, caller);
         });
     }
 
-    /** Precedes forwarding, so that the error names the old servers even if the leader is one of them. */
-    private <Q, R> Reply<RpcResponse<R>> requireFeature(Method<Q, R> method, Q request, Caller caller) {
-        FeatureGate gate = writes.features();
-        if (gate.isOpen(method.feature()) || isGatedElsewhere(method.routing(), request)) {
-            return dispatch.call(method, request, caller);
-        }
-        return gate.require(method.feature()).then(_ -> dispatch.call(method, request, caller));
-    }
-
-    /**
-     * Another datacenter has its own gate. The leader's gate decides until this server has caught up, because only then
-     * does its state show which features are in use.
-     */
-    private <Q> boolean isGatedElsewhere(Routing<Q> routing, Q request) {
-        String target = routing.datacenter().apply(request);
-        return (!target.isEmpty() && !target.equals(settings.datacenter()))
-                || (routing.kind() == Routing.Kind.LEADER && !placement.hold().canServe(true));
+    private <Q, R> Reply<RpcResponse<R>> dispatch(Method<Q, R> method, Q request, Caller caller) {
+        return dispatch.call(method, request, caller);
     }
 
     private ServerHealth.Context selectorContext(Network network) {
@@ -208,12 +190,9 @@ final class RequestRouting implements Router, AutoCloseable {
         TokenResolver local = LeaderTokens.wrapResolver(stored, tools.links(), leader, tools.timers());
         ServerLinks links = tools.links();
         Router lookups = links == null
-                ? this::requireFeature
+                ? this::dispatch
                 : new PrimaryLookups(
-                        this::requireFeature,
-                        links.calls(),
-                        () -> tools.livePeers(settings),
-                        selectorContext(Network.LAN));
+                        this::dispatch, links.calls(), () -> tools.livePeers(settings), selectorContext(Network.LAN));
         TokenResolver own = replication.tokenResolver(local, lookups, tools.watchExecutor());
         return settings.acl().resolverDecorator().apply(relay == null ? own : relay.tokens(own, router));
     }
@@ -244,11 +223,7 @@ final class RequestRouting implements Router, AutoCloseable {
                 new CredentialPolicy(settings.connect(), System.getenv()),
                 state -> new StoredObjects(StoredObjects.Host.of(settings), proxySettings)
                         .check(state)
-                        .summary(),
-                // A dev agent has no upgrade to finish.
-                () -> settings.dataDirectory() == null
-                        ? writes.features().use(Feature.KEY_INDEXES).otherwise(_ -> Reply.done())
-                        : Reply.done());
+                        .summary());
         SnapshotService routed = new RoutedSnapshots(
                 placement,
                 new GuardedSnapshots(local, tokens, this::snapshotPermissions),

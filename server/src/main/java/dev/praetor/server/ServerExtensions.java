@@ -1,8 +1,7 @@
 package dev.praetor.server;
 
 import dev.praetor.consensus.Consensus;
-import dev.praetor.model.feature.Feature;
-import dev.praetor.model.feature.Features;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.server.endpoint.config.ImpactAnalyzer;
 import dev.praetor.server.endpoint.migration.MigrationControl;
 import dev.praetor.server.module.ProxySettingsValidator;
@@ -11,7 +10,6 @@ import dev.praetor.server.module.ServerModule;
 import dev.praetor.server.peering.PeerStreams;
 import dev.praetor.server.route.CallObserver;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What the enclosing agent, or a test, adds to a server. The server reads it while it starts, and does not keep it.
  *
- * @param features the gated features that the server supports; tests pass others to act as another release
+ * @param newestVersion the newest cluster version that the server supports; tests pass another to act as an older release
  * @param modules modules in addition to the built-in ones
  * @param callObserver creates the observer that measures all RPCs
  * @param peeringEnabled the setting {@code peering.enabled}
@@ -30,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param migration serves the migration methods; null unless the server migrates from Consul
  */
 public record ServerExtensions(
-        Set<Feature> features,
+        ClusterVersion newestVersion,
         List<ServerModule> modules,
         Function<Consensus, CallObserver> callObserver,
         boolean peeringEnabled,
@@ -42,7 +40,7 @@ public record ServerExtensions(
 
     /** For a server without an agent. */
     public static final ServerExtensions NONE = new ServerExtensions(
-            Features.SUPPORTED,
+            ClusterVersion.NEWEST,
             List.of(),
             _ -> CallObserver.NONE,
             true,
@@ -56,6 +54,14 @@ public record ServerExtensions(
     public ServerExtensions migrating(Relay standby, @Nullable MigrationControl control, List<ServerModule> added) {
         List<ServerModule> all = Stream.concat(modules.stream(), added.stream()).toList();
         return new ServerExtensions(
-                features, all, callObserver, peeringEnabled, peerStreams, proxySettings, proxyImpact, standby, control);
+                newestVersion,
+                all,
+                callObserver,
+                peeringEnabled,
+                peerStreams,
+                proxySettings,
+                proxyImpact,
+                standby,
+                control);
     }
 }

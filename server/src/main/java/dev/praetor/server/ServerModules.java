@@ -82,7 +82,7 @@ final class ServerModules {
         Path raftDirectory = ConsensusFactories.directory(settings);
         MaintenanceOrders maintenance = new MaintenanceOrders(tools.timers());
         all = List.of(
-                new FeatureModule(extensions.relay() != null),
+                new FeatureModule(),
                 clusterSettings,
                 new ClockModule(tools.expiry()),
                 new EventModule(),

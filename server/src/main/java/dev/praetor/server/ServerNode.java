@@ -170,7 +170,7 @@ public final class ServerNode implements AutoCloseable {
                 routing.datacenters,
                 new PeerCalls(consensus, tools.links()),
                 routing.replication,
-                writes.features(),
+                writes.versionGate(),
                 builtIn.heartbeats.members(),
                 new PoolBroadcast(tools.pools().lan()),
                 new NodeNames(consensus, tools.pools().lan(), settings),

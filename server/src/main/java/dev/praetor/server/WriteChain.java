@@ -7,9 +7,9 @@ import dev.praetor.server.admission.KeyRuleGate;
 import dev.praetor.server.admission.PrefixLedger;
 import dev.praetor.server.admission.StoreQuota;
 import dev.praetor.server.cluster.ServerLinks;
-import dev.praetor.server.feature.FeatureGate;
 import dev.praetor.server.feature.FeatureSource;
 import dev.praetor.server.feature.RpcFeatureSource;
+import dev.praetor.server.feature.VersionGate;
 import dev.praetor.server.flap.FlapDamper;
 import dev.praetor.server.journal.Journal;
 import dev.praetor.server.journal.StampingConsensus;
@@ -27,7 +27,7 @@ import dev.praetor.state.schema.Schema;
  * @param consensus the first layer, through which all endpoints and leader tasks propose
  */
 record WriteChain(
-        CheckedConsensus consensus, StoreQuota quota, FlapDamper damper, PhaseGate phase, FeatureGate features) {
+        CheckedConsensus consensus, StoreQuota quota, FlapDamper damper, PhaseGate phase, VersionGate versionGate) {
 
     /**
      * Puts the layers on top of a Raft node. A command passes them in this order:
@@ -43,12 +43,12 @@ record WriteChain(
      *       commands that end a hold, and a full store must not leave a check critical.
      *   <li>Only during a migration, the {@linkplain Relay#consensus relay's barrier} pauses writes and waits for those
      *       in flight. It follows the damper, so that it stops the damper's commands too.
-     *   <li>{@link PhaseGate} rejects it while Consul serves the datacenter. It precedes the feature gate, so that a
-     *       rejected command does not record a first use, which would prevent a downgrade.
-     *   <li>{@link FeatureGate} rejects it unless every server supports its feature. It follows every layer that
+     *   <li>{@link PhaseGate} rejects it while Consul serves the datacenter. It precedes the version gate, whose own
+     *       commands a standby must store too.
+     *   <li>{@link VersionGate} rejects it unless the cluster has its version. It follows every layer that
      *       creates commands, so that none can put a command into the log that an older server cannot apply.
      *   <li>{@link StampingConsensus} adds the time and the author. It is last, so that the time follows these waits
-     *       and every command has a stamp, including the feature gate's own.
+     *       and every command has a stamp, including the version gate's own.
      * </ol>
      */
     static WriteChain over(
@@ -63,21 +63,19 @@ record WriteChain(
         ServerLinks links = tools.links();
         Clock clock = tools.clock();
         Consensus stamping = new StampingConsensus(raft, settings.nodeName(), clock, journal);
-        FeatureGate features = new FeatureGate(
+        VersionGate versionGate = new VersionGate(
                 settings.nodeId(),
-                extensions.features(),
+                extensions.newestVersion(),
                 stamping,
                 links == null ? FeatureSource.NO_PEERS : new RpcFeatureSource(new PeerCalls(raft, links)),
                 new NodeNames(raft, tools.pools().lan(), settings),
-                settings.primary()::isPrimary,
-                clock,
                 tools.leaderExecutor());
-        PhaseGate phase = new PhaseGate(features, relay != null);
+        PhaseGate phase = new PhaseGate(versionGate, relay != null);
         Consensus barrier = relay == null ? phase : relay.consensus(phase);
         FlapDamper damper = new FlapDamper(barrier, schema, clock, tools.timers(), tools.watchExecutor());
         StoreQuota quota = new StoreQuota(damper, schema, tools.pools().lan(), settings.nodeName(), clock);
         KeyRuleGate rules = new KeyRuleGate(damper, prefixes, quota, tools.syntaxExecutor());
         CheckedConsensus checked = new CheckedConsensus(damper, rules, tools.watchExecutor());
-        return new WriteChain(checked, quota, damper, phase, features);
+        return new WriteChain(checked, quota, damper, phase, versionGate);
     }
 }

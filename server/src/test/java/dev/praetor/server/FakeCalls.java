@@ -4,6 +4,11 @@ import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Timers;
+import dev.praetor.model.feature.ClusterVersion;
+import dev.praetor.model.feature.SupportedFeatures;
+import dev.praetor.model.feature.SupportedFeaturesCodec;
+import dev.praetor.model.wire.MsgpackWriter;
+import dev.praetor.protocol.FeatureMethods;
 import dev.praetor.rpc.CallClient;
 import dev.praetor.rpc.CallFailedException;
 import dev.praetor.rpc.CallHandler;
@@ -22,6 +27,9 @@ import java.util.function.IntFunction;
  * is unreachable.
  */
 final class FakeCalls implements CallClient {
+
+    /** The port of servers that a test only announces in gossip. They report their features, and refuse other calls. */
+    static final int GOSSIP_ONLY = 1;
 
     private static final CallOrigin ORIGIN = new CallOrigin(new InetSocketAddress("127.0.0.1", 1), false);
 
@@ -42,6 +50,11 @@ final class FakeCalls implements CallClient {
             PendingReply<byte[]> silence = new PendingReply<>();
             timers.schedule(timeout, () -> silence.fail(new CallFailedException("i/o deadline reached", true, null)));
             return silence;
+        }
+        if (server.address().getPort() == GOSSIP_ONLY && method.equals(FeatureMethods.SUPPORTED.name())) {
+            SupportedFeatures features =
+                    new SupportedFeatures(server.nodeName().replaceFirst("server-", ""), ClusterVersion.NEWEST.names());
+            return Reply.of(MsgpackWriter.encode(features, SupportedFeaturesCodec.INSTANCE));
         }
         Optional<CallHandler> handler = servers.apply(server.address().getPort());
         if (handler.isEmpty()) {

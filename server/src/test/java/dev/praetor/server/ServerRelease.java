@@ -1,26 +1,24 @@
 package dev.praetor.server;
 
-import dev.praetor.model.feature.Feature;
-import dev.praetor.model.feature.Features;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.server.module.ProxySettingsValidator;
 import dev.praetor.server.module.ServerModule;
 import dev.praetor.server.route.CallObserver;
 import java.util.List;
-import java.util.Set;
 
 /**
  * What a release of the server supports, for tests of clusters with mixed versions.
  *
- * @param features the gated features
+ * @param newestVersion the newest cluster version
  * @param extraModules modules in addition to the built-in ones
  */
-public record ServerRelease(Set<Feature> features, List<ServerModule> extraModules) {
+public record ServerRelease(ClusterVersion newestVersion, List<ServerModule> extraModules) {
 
-    public static final ServerRelease CURRENT = new ServerRelease(Features.SUPPORTED, List.of());
+    public static final ServerRelease CURRENT = new ServerRelease(ClusterVersion.NEWEST, List.of());
 
     ServerExtensions extensions() {
         return new ServerExtensions(
-                features,
+                newestVersion,
                 extraModules,
                 _ -> CallObserver.NONE,
                 true,

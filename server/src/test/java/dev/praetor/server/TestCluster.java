@@ -10,14 +10,22 @@ import dev.praetor.consensus.Member;
 import dev.praetor.consensus.Submission;
 import dev.praetor.consensus.local.LocalCluster;
 import dev.praetor.consensus.local.LocalConsensus;
+import dev.praetor.model.feature.ClusterVersion;
+import dev.praetor.model.feature.Feature;
+import dev.praetor.model.operator.AutopilotConfig;
+import dev.praetor.model.operator.AutopilotSetConfigRequest;
 import dev.praetor.model.recovery.StorageReport;
 import dev.praetor.protocol.auth.AclSettings;
 import dev.praetor.rpc.CallFailedException;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.server.cluster.ServerLinks;
 import dev.praetor.server.members.ServerRule;
+import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.Command;
+import dev.praetor.state.feature.UsedFeatures;
 import dev.praetor.state.machine.StateMachine;
+import dev.praetor.state.modules.MessageType;
+import dev.praetor.state.table.Transaction;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -57,6 +66,9 @@ public final class TestCluster implements AutoCloseable {
     /** Whether Raft already rejects commands, although it has not yet announced the end of the leadership. */
     boolean transferring;
 
+    /** Returns the error with which the log rejects a command, or an empty string. */
+    public Function<Command, String> rejection = _ -> "";
+
     /** The reason of each member that has requested a repair, by ID. An in-memory member keeps running. */
     public final Map<String, String> repairs = new HashMap<>();
 
@@ -66,6 +78,7 @@ public final class TestCluster implements AutoCloseable {
     /** Runs when the leader commits a trial entry, and returns its index. */
     public Supplier<Reply<Long>> trialEntry = () -> Reply.of(0L);
 
+    private final List<String> features;
     private final Map<String, StateMachine> machines = new HashMap<>();
     private final Map<String, List<Runnable>> delayed = new HashMap<>();
 
@@ -81,8 +94,17 @@ public final class TestCluster implements AutoCloseable {
                     .findFirst()
                     .map(server -> server.node.calls()));
 
-    /** Creates a cluster with the given number of members, all stopped. */
+    /** Creates a cluster of the newest version with the given number of members, all stopped. */
     public TestCluster(int members) {
+        this(members, ClusterVersion.NEWEST.names());
+    }
+
+    /**
+     * @param features the names in the members' first state, which takes no log entries. With none, the cluster is new.
+     *     With only some, an earlier release has led it
+     */
+    public TestCluster(int members, List<String> features) {
+        this.features = features;
         consensus = new LocalCluster(
                 IntStream.range(0, members)
                         .mapToObj(number -> new Member(id(number), "127.0.0.1:" + port(id(number)), true))
@@ -107,13 +129,13 @@ public final class TestCluster implements AutoCloseable {
                 server -> {
                     throw CallFailedException.unconnected("snapshot connections are not supported in this test", null);
                 },
-                id -> id.length() > 4 && !id.equals(TestServer.ID)
-                        ? null
-                        : new ServerAddress(
-                                TestServer.DATACENTER,
-                                "server-" + id,
-                                new InetSocketAddress("127.0.0.1", port(id)),
-                                false),
+                id -> new ServerAddress(
+                        TestServer.DATACENTER,
+                        "server-" + id,
+                        new InetSocketAddress(
+                                "127.0.0.1",
+                                id.length() > 4 && !id.equals(TestServer.ID) ? FakeCalls.GOSSIP_ONLY : port(id)),
+                        false),
                 null,
                 () -> handshakeBacklog);
     }
@@ -151,7 +173,20 @@ public final class TestCluster implements AutoCloseable {
         machine.apply(machine.snapshot().index() - machine.snapshot().offset(), command);
     }
 
+    /** Returns a first state with these names; see {@link #TestCluster(int, List)}. */
+    public static StateSnapshot firstState(StateSnapshot empty, List<String> features) {
+        Transaction state = new Transaction(empty.tables());
+        state.begin(0);
+        features.forEach(name -> MessageType.SYSTEM_METADATA.apply(UsedFeatures.firstUse(new Feature(name)), state));
+        if (!features.isEmpty() && !features.equals(ClusterVersion.NEWEST.names())) {
+            MessageType.AUTOPILOT.apply(
+                    new AutopilotSetConfigRequest("", AutopilotConfig.DEFAULT, false, TestServer.NO_TOKEN), state);
+        }
+        return StateSnapshot.of(empty.index(), empty.offset(), empty.floor(), state.freeze());
+    }
+
     Consensus startRaft(String id, StateMachine machine, CommitListener listener) {
+        machine.restore(firstState(machine.snapshot(), features));
         machines.put(id, machine);
         return new ForwardingConsensus(LocalConsensus.start(id, consensus, machine, listener, applyExecutor(id))) {
             @Override
@@ -171,6 +206,10 @@ public final class TestCluster implements AutoCloseable {
 
             @Override
             public Reply<Submission> apply(Command command, long expectedTerm) {
+                String error = rejection.apply(command);
+                if (!error.isEmpty()) {
+                    return Reply.of(new Submission.NotAccepted(error));
+                }
                 return transferring ? Reply.of(Submission.NotAccepted.NOT_LEADER) : super.apply(command, expectedTerm);
             }
         };

@@ -1,14 +1,10 @@
 package dev.praetor.server;
 
 import dev.praetor.consensus.Consensus;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.server.snapshot.RestoreProposals;
 import dev.praetor.state.StateSnapshot;
-import dev.praetor.state.command.Command;
-import dev.praetor.state.feature.UsedFeatures;
 import dev.praetor.state.snapshot.RestoreSteps;
 import dev.praetor.state.snapshot.StateStreamWriter;
-import dev.praetor.state.system.SystemStateModule;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -38,16 +34,6 @@ public final class TestRestores {
     /** Replaces the leader's state with a copy, as a takeover does. */
     public static void takeOverCurrentState(TestServer leader) {
         restore(leader.node.consensus().snapshot(), leader, state -> RestoreSteps.forTakeover("test", state, ca -> ca));
-    }
-
-    /** Enables the rules that a new cluster or a finished upgrade has for the indexes of keys. */
-    public static void useKeyIndexes(TestServer leader) {
-        leader.node
-                .consensus()
-                .apply(
-                        new Command(SystemStateModule.SYSTEM_METADATA, UsedFeatures.firstUse(Feature.KEY_INDEXES)),
-                        Consensus.ANY_TERM)
-                .whenDone(_ -> {});
     }
 
     private static void restore(StateSnapshot source, TestServer leader, Function<InputStream, RestoreSteps> steps) {

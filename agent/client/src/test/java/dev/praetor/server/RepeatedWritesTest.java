@@ -7,6 +7,7 @@ import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.build.SeedSource;
 import dev.praetor.model.catalog.RegisterRequestBuilder;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.feature.FinishUpgradeRequest;
 import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.kv.DirEntryBuilder;
@@ -79,7 +80,7 @@ class RepeatedWritesTest {
         FROZEN_LEADER
     }
 
-    private final TestCluster cluster = new TestCluster(3);
+    private final TestCluster cluster = new TestCluster(3, ClusterVersion.V1.names());
     private final List<TestServer> servers = List.of(cluster.start(0), cluster.start(1), cluster.start(2));
     private final LeaderHold hold = LeaderHold.ofClient(HOLD, cluster.timers, Runnable::run, new Random(1));
     private final Deque<Fault> faults = new ArrayDeque<>();

@@ -45,7 +45,7 @@ import java.util.function.Function;
  *   <li>{@code LimitedRouter} applies {@code limits.request_limits}. Cluster peers enter here, because their calls are
  *       not the agent's own.
  *   <li>During a migration, {@code ConsulPeering} and {@code SwitchedRouter} send the RPC to Consul, or hold it.
- *   <li>{@code RequestRouting} measures it, redirects it to the primary datacenter if necessary, and checks its feature.
+ *   <li>{@code RequestRouting} measures it, and redirects it to the primary datacenter if necessary.
  *   <li>{@code TicketRouter} gives a write a ticket unless it has one.
  *   <li>{@code ServerRouter} resolves the token and calls the endpoint. Or it forwards the RPC with {@code ServerClient}:
  *       to the leader, or through {@code DatacenterRoutes} and {@code ClientRouter} to another datacenter.

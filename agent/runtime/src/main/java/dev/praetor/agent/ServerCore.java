@@ -42,7 +42,7 @@ import dev.praetor.grpc.registry.ServerMethods;
 import dev.praetor.mesh.dryrun.ProxyImpactAnalyzer;
 import dev.praetor.mesh.dryrun.SidecarSettingsValidator;
 import dev.praetor.model.connect.CARoot;
-import dev.praetor.model.feature.Features;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.request.ServiceSpecificRequest;
 import dev.praetor.protocol.RateClass;
 import dev.praetor.protocol.Router;
@@ -166,7 +166,7 @@ record ServerCore(
         RuntimeConfig config = agent.config;
         LocalEnrollment enrolled = FirstStart.enrollment(config, agent::inherited);
         return new ServerExtensions(
-                Features.SUPPORTED,
+                ClusterVersion.NEWEST,
                 enrolled == null ? List.of() : List.of(enrolled),
                 raft -> new CallTelemetry(
                         agent.metrics,

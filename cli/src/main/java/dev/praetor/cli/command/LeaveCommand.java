@@ -8,7 +8,6 @@ import dev.praetor.cli.client.Target;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.terminal.Terminal;
-import dev.praetor.model.feature.Feature;
 import java.util.List;
 
 /** {@code leave}: gracefully removes the agent from the cluster and stops it. */
@@ -50,7 +49,7 @@ public final class LeaveCommand implements Command {
         try {
             AgentResponse response = agent.put(new Target("/v1/praetor/restart"));
             if (response.status() == 404) {
-                throw PraetorFeatures.unsupported(Feature.RESTARTS.name());
+                throw PraetorFeatures.unsupported("restarts");
             }
             ReloadCommand.warn(response.requireSuccess(), terminal);
         } catch (ClientException e) {

@@ -14,7 +14,6 @@ import dev.praetor.cli.format.Fields;
 import dev.praetor.cli.terminal.Terminal;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.error.ErrorCode;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.wire.Codecs;
 import dev.praetor.model.wire.JsonWriter;
 import java.util.ArrayList;
@@ -129,8 +128,7 @@ public final class MaintCommand implements Command {
             // Agents add this header to every response of a known endpoint.
             if (response.status() == 404 && !response.headers().containsKey("x-consul-default-acl-policy")) {
                 return terminal.fail(errorPrefix()
-                        + PraetorFeatures.unsupported(Feature.REMOTE_MAINTENANCE.name())
-                                .getMessage());
+                        + PraetorFeatures.unsupported("remote-maintenance").getMessage());
             }
             if (response.status() == 404 || response.status() == 409) {
                 return terminal.fail(errorPrefix() + response.text().strip());

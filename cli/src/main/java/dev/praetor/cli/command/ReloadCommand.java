@@ -8,7 +8,6 @@ import dev.praetor.cli.client.Target;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.terminal.Terminal;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.settings.SettingChange;
 import dev.praetor.model.settings.SettingChangeCodec;
 import dev.praetor.model.wire.Codecs;
@@ -48,7 +47,7 @@ public final class ReloadCommand implements Command {
     private static void adopt(ConsulClient agent, Terminal terminal) throws ClientException {
         AgentResponse response = agent.put(new Target("/v1/praetor/settings/adopt"));
         if (response.status() == 404) {
-            throw PraetorFeatures.unsupported(Feature.SETTINGS_ADOPT.name());
+            throw PraetorFeatures.unsupported("settings-adopt");
         }
         List<SettingChange> changes = response.decode(Codecs.list(SettingChangeCodec.INSTANCE));
         warn(response, terminal);

@@ -363,11 +363,6 @@ public final class JRaftConsensus implements Consensus {
                 && applyBootstrap(voters.stream().map(Member::id).toList());
     }
 
-    @Override
-    public boolean isFounder() {
-        return !bootstrapVoters.isEmpty();
-    }
-
     /** Returns whether this member has neither a log nor a configuration. */
     private boolean isNew() {
         return repair.isIntact() && logPositions().last() == 0 && members().isEmpty();

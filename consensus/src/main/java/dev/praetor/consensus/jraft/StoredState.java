@@ -5,8 +5,7 @@ import dev.praetor.consensus.UnknownCommandException;
 import dev.praetor.consensus.jraft.repair.ReadableData;
 import dev.praetor.consensus.jraft.repair.StoppedMember;
 import dev.praetor.consensus.jraft.storage.Position;
-import dev.praetor.model.feature.Feature;
-import dev.praetor.model.feature.Features;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.wire.MsgpackException;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.feature.UsedFeatures;
@@ -61,7 +60,7 @@ public record StoredState(StateSnapshot state, long term, boolean complete, List
         });
         StateSnapshot state = machine.snapshot();
         for (String name : UsedFeatures.names(state)) {
-            if (!Features.SUPPORTED.contains(new Feature(name))) {
+            if (!ClusterVersion.NEWEST.names().contains(name)) {
                 throw new IOException(
                         "this release lacks the feature \"" + name + "\"; use the release that wrote this data");
             }

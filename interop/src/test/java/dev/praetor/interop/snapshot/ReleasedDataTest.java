@@ -9,6 +9,7 @@ import dev.praetor.interop.agent.Executable;
 import dev.praetor.interop.agent.ExternalProgram;
 import dev.praetor.interop.agent.OfflineCommands;
 import dev.praetor.interop.agent.TestAgent;
+import dev.praetor.model.feature.ClusterVersion;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -193,9 +194,9 @@ final class ReleasedDataTest {
             assertThat(server.put(reports, report).body()).isEqualTo("true");
             assertThat(server.get(reports).body()).doesNotContain("Candidate", "RejectedSince", "1m30s");
             assertThat(server.get("/v1/praetor/candidates").body()).contains("operator finish-upgrade");
-            assertThat(server.log()).doesNotContain("feature=canaries", "candidates");
+            assertThat(server.log()).doesNotContain("candidates");
             assertThat(usedFeatures(server))
-                    .contains("0.3.0    mesh", "of these features: 0.6.0")
+                    .contains("Cluster version: 2", "0.3.0    mesh", "chain-rules")
                     .doesNotContain("canaries");
 
             assertThat(server.put("/v1/praetor/finish-upgrade", "").body()).isEqualTo("true");
@@ -203,7 +204,18 @@ final class ReleasedDataTest {
                     .contains("none");
             server.put(reports, report);
             assertThat(server.get(reports).body()).contains("Candidate", "RejectedSince", "1m30s");
-            assertThat(usedFeatures(server)).contains("0.7.0    canaries", "of these features: 0.8.0");
+            assertThat(usedFeatures(server))
+                    .contains("Cluster version: 4", "0.7.0    canaries", "of these features: 0.8.0");
+        }
+    }
+
+    /** Release 0.8.0 stored the names of version 4 at its first election, but only some of those of version 1. */
+    @Test
+    void clusterThatBeganWithThePreviousReleaseHasNoUpgradeToFinish() throws IOException {
+        unpack("eighth");
+        try (TestAgent server = TestAgent.start(directory, flags("server", responses()))) {
+            assertThat(server.put("/v1/praetor/finish-upgrade", "").body()).isEqualTo("false");
+            assertThat(usedFeatures(server)).contains("Cluster version: 4").contains(ClusterVersion.V4.names());
         }
     }
 
@@ -227,7 +239,7 @@ final class ReleasedDataTest {
             String candidate = "/v1/praetor/candidates?id=00000000-0000-4000-8000-00000000000";
             String trials = "/v1/praetor/history?kind=trial";
             assertThat(server.put(candidate + "1&prefix=edge/", offer).body()).contains("active");
-            assertThat(server.log()).doesNotContain("feature=trial-history");
+            assertThat(usedFeatures(server)).contains("Cluster version: 3").doesNotContain("trial-history");
 
             assertThat(server.put("/v1/praetor/finish-upgrade", "").body()).isEqualTo("true");
             server.delete(candidate + "1");

@@ -7,8 +7,7 @@ import dev.praetor.base.json.JsonTree;
 import dev.praetor.interop.agent.Profile;
 import dev.praetor.interop.agent.ReplicaComparison;
 import dev.praetor.interop.agent.TestAgent;
-import dev.praetor.model.feature.Feature;
-import dev.praetor.model.feature.Features;
+import dev.praetor.model.feature.ClusterVersion;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -16,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Supplier;
 import org.awaitility.core.ConditionFactory;
 import org.jspecify.annotations.Nullable;
@@ -29,8 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
  * Upgrades three servers from the previous release one at a time under writes, then downgrades them. Each release
  * reads the other's data directory, log entries and Raft snapshots, as a follower and as a leader. A failed run keeps
  * its logs and data in the temporary directory.
- *
- * <p>The feature gate has an effect only if the old release lacks a feature, so the soak script also starts from 0.7.0.
  */
 @Tag("slow")
 final class RollingUpgradeTest {
@@ -83,8 +81,6 @@ final class RollingUpgradeTest {
         Server first = followers.get(0);
         Server second = followers.get(1);
         Object previousFeatures = previousFeatures(last.agent());
-        // Replica checks came in the same release as receipts.
-        boolean comparable = supports(previousFeatures, Feature.RECEIPTS);
 
         step("a new follower installs a snapshot from an old leader");
         transferLeadership(last);
@@ -92,26 +88,28 @@ final class RollingUpgradeTest {
         assertFeatures(previousFeatures, first.agent(), client);
 
         step("comparing one new server with two old ones");
-        compareReplicas(first, comparable ? List.of(second, last) : List.of());
+        compareReplicas(first, List.of(second, last));
 
         step("an old follower installs a snapshot from a new leader");
         transferLeadership(first);
         restartBehindSnapshot(second, previous);
         assertFeatures(previousFeatures, first.agent(), client);
 
+        step("writes whose outcome depends on the stored features, under an old leader after a new one");
+        transferLeadership(last);
+        writeWithVersion1("old-leader");
+        transferLeadership(first);
+        writeWithVersion1("new-leader");
+        // Only equal builds are compared, so the old server's result has to survive its upgrade in a snapshot.
+        awaitSnapshot(second);
+
         step("upgrading the other servers");
         restart(second, current);
         assertFeatures(previousFeatures, first.agent(), second.agent(), client);
         compareReplicas(first, followers);
-        if (!supports(previousFeatures, Feature.TTL)) {
-            for (Server leader : List.of(first, last)) {
-                transferLeadership(leader);
-                assertTtlIsUnavailable(last, first.agent(), second.agent(), client);
-            }
-        }
         transferLeadership(last);
         restart(last, current);
-        assertFeatures(Features.SUPPORTED.stream().map(Feature::name).sorted().toList(), last.agent(), client);
+        assertFeatures(ClusterVersion.SHARED.names().stream().sorted().toList(), last.agent(), client);
         assertNothingIsLost();
         compareReplicas(first, servers);
 
@@ -121,8 +119,9 @@ final class RollingUpgradeTest {
             restart(server, previous);
         }
         assertNothingIsLost();
+        writeWithVersion1("downgraded");
+        compareReplicas(first, servers);
 
-        // The first use of a feature rules out a downgrade, so it comes last.
         step("upgrading all servers again");
         // The state is largest now. A follower never catches up if installing a snapshot takes longer than the
         // interval.
@@ -140,10 +139,6 @@ final class RollingUpgradeTest {
         compareReplicas(first, servers);
     }
 
-    private static boolean supports(@Nullable Object features, Feature feature) {
-        return features instanceof List<?> names && names.contains(feature.name());
-    }
-
     /** Servers of different releases cannot be compared, which must not count as a difference. */
     private void compareReplicas(Server upgraded, List<Server> agreeing) {
         ReplicaComparison.requireAgreement(
@@ -156,15 +151,24 @@ final class RollingUpgradeTest {
         servers.forEach(server -> ReplicaComparison.requireNoRepair(directory.resolve(server.toString())));
     }
 
-    private static void assertTtlIsUnavailable(Server old, TestAgent... agents) {
-        for (TestAgent agent : agents) {
-            eventually("a 501 for ttl").untilAsserted(() -> {
-                HttpResponse<String> response = agent.put("/v1/kv/too-early?ttl=1h", "v");
-                assertThat(response.statusCode()).as(response.body()).isEqualTo(501);
-                assertThat(response.body()).contains("ttl");
-            });
-        }
-        assertThat(old.agent().get("/v1/kv/too-early").statusCode()).isEqualTo(404);
+    /** Uses the rules that 0.8.0 enables with their first use, and this release with its first election. */
+    private void writeWithVersion1(String name) {
+        String session =
+                put("/v1/session/create", "{\"NodeChecks\": []}").replaceAll("(?s).*\"([0-9a-f-]{36})\".*", "$1");
+        put("/v1/kv/rules/" + name + "?acquire=" + session.toUpperCase(Locale.ROOT), "");
+        put("/v1/kv/rules/ttl?ttl=1h", "");
+        put("/v1/kv/rules/ttl", "");
+        put("/v1/config", """
+            {"Kind": "service-resolver", "Name": "%s", "DefaultSubset": "v1", "Subsets": {"v1": {}},
+             "Failover": {"*": {"Targets": [{"Peer": "east"}]}}}
+            """.formatted(name));
+        assertThat(client.get("/v1/kv/rules/" + name).body()).contains(session.toUpperCase(Locale.ROOT));
+    }
+
+    private String put(String path, String body) {
+        return eventually("a write to " + path)
+                .until(() -> client.put(path, body), response -> response.statusCode() == 200)
+                .body();
     }
 
     private static HttpResponse<String> register(TestAgent server) {

@@ -1,8 +1,8 @@
 package dev.praetor.migration.standby;
 
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.protocol.Method;
+import dev.praetor.protocol.MigrationMethods;
 import dev.praetor.protocol.Routing;
 import dev.praetor.protocol.StatusMethods;
 import java.util.Map;
@@ -43,7 +43,7 @@ enum CallKind {
 
     /** Returns whether a method concerns Praetor's own cluster, and so is neither relayed nor held. */
     static boolean isOwn(Method<?, ?> method) {
-        return method.feature().equals(Feature.MIGRATION)
+        return MigrationMethods.includes(method)
                 || method.equals(StatusMethods.PING)
                 || method.equals(StatusMethods.RAFT_STATS)
                 || (method.name().startsWith("Praetor.") && method.routing().kind() != Routing.Kind.LEADER);

@@ -5,7 +5,6 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.Submission;
 import dev.praetor.model.connect.CAConfiguration;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.migration.MigrationRecord;
 import dev.praetor.model.migration.MigrationUpdate;
 import dev.praetor.model.migration.StoredMigration;
@@ -114,11 +113,8 @@ public final class LocalCluster {
         if (StandbyInitializer.hasOwnData(consensus.snapshot())) {
             throw new IOException(StandbyInitializer.HAS_DATA);
         }
-        Feature feature = update.progress() == null || update.progress().check() == null
-                ? Feature.MIGRATION
-                : Feature.MIGRATION_CHECK;
         Submission submission =
-                Replies.await(consensus.apply(new Command(MigrationStateModule.MIGRATION, update, feature), term));
+                Replies.await(consensus.apply(new Command(MigrationStateModule.MIGRATION, update), term));
         String error = Submission.error(new Outcome.Success<>(submission));
         if (!error.isEmpty()) {
             throw new IOException(error);

@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ChainCompiler {
 
-    /** Also where validation ends, so a change needs a gated feature. */
+    /** Also where validation ends, so a change needs a new cluster version. */
     private static final int MAX_MEBIBYTES = 8;
 
     private static final Duration DEFAULT_CONNECT_TIMEOUT = Duration.ofSeconds(5);

@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * cycles and protocol mismatches. Each splitter and target is visited once.
  *
  * <p>Compilation and validation share these rules. Validation runs in the state machine, so a change of its verdicts
- * needs a gated feature: servers of different releases would diverge. {@link LegacyChainGraph} is the result of one.
+ * needs a new cluster version: servers of different releases would diverge. {@link LegacyChainGraph} is the result of one.
  */
 sealed class ChainGraph permits LegacyChainGraph {
 

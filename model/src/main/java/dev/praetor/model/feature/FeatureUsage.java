@@ -8,23 +8,31 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The gated features that a datacenter has used.
+ * A datacenter's cluster version, and the features that it has stored.
  *
  * @param oldestRelease the oldest release that has them all; empty if there are none
  * @param features the newest first
+ * @param clusterVersion 0 from a server before 0.9.0
  */
 @GoStruct("FeatureUsage")
-public record FeatureUsage(String oldestRelease, @Nullable List<UsedFeature> features) {
+public record FeatureUsage(String oldestRelease, @Nullable List<UsedFeature> features, int clusterVersion) {
     private static final String UNKNOWN = "unknown";
 
     public static FeatureUsage of(Collection<String> names) {
         List<UsedFeature> features = names.stream()
-                .map(name -> new UsedFeature(name, Features.SINCE.getOrDefault(new Feature(name), UNKNOWN)))
+                .map(name -> ClusterVersion.NEWEST
+                        .features()
+                        .filter(feature -> feature.name().equals(name))
+                        .findFirst()
+                        .orElse(new UsedFeature(name, UNKNOWN)))
                 .sorted(Comparator.comparing(FeatureUsage::version, Arrays::compare)
                         .reversed()
                         .thenComparing(UsedFeature::name))
                 .toList();
-        return new FeatureUsage(features.isEmpty() ? "" : features.getFirst().since(), features);
+        return new FeatureUsage(
+                features.isEmpty() ? "" : features.getFirst().since(),
+                features,
+                ClusterVersion.of(names).number());
     }
 
     private static int[] version(UsedFeature feature) {

@@ -5,7 +5,7 @@ import dev.praetor.model.request.WriteRequest;
 import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Inline;
 
-/** Requests the first use of the features that an upgrade alone leaves off. */
+/** Requests that the cluster version be raised to the newest. */
 @GoStruct("FinishUpgradeRequest")
 public record FinishUpgradeRequest(
         String datacenter, @Inline WriteRequest writeRequest) implements AddressedWrite {}

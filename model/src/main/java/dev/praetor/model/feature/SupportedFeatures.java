@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The gated features that one server supports.
+ * The {@linkplain ClusterVersion#names names} of the newest version that one server supports.
  *
  * @param id its node ID, because another server may have taken over its address
  */

@@ -3,7 +3,7 @@ package dev.praetor.model.feature;
 import dev.praetor.model.wire.GoStruct;
 
 /**
- * A gated feature that a datacenter has used.
+ * A feature of a {@link ClusterVersion}.
  *
  * @param since the release that introduced it, or {@code unknown} if that is later than the responding server's
  */

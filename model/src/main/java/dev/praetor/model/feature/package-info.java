@@ -1,4 +1,4 @@
-/** Named features, which let servers of different releases share a cluster during a rolling upgrade. */
+/** The cluster version, which lets servers of different releases share a cluster during a rolling upgrade. */
 @NullMarked
 package dev.praetor.model.feature;
 

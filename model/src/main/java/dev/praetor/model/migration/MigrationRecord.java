@@ -33,10 +33,7 @@ public record MigrationRecord(
     /** The state is copied back, and Consul's servers may have regained their votes. */
     public static final String UNSEALING = "unsealing";
 
-    /**
-     * Both clusters may have writes that the other lacks, and Praetor waits for the operator. It needs no feature gate:
-     * 0.4.0 accepts no writes in a phase that it does not know.
-     */
+    /** Both clusters may have writes that the other lacks, and Praetor waits for the operator. */
     public static final String CONFLICT = "conflict";
 
     public static final String CONFLICT_ADVICE = "Consul may have accepted writes of its own, so Praetor accepts none."

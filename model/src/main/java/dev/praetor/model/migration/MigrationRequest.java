@@ -11,8 +11,7 @@ import dev.praetor.model.wire.Inline;
  * @param maxPauseMs the longest acceptable write pause; 0 selects the default
  * @param dryRun whether to stop after the rehearsal
  * @param force whether to continue although the rehearsal was too slow
- * @param keep the side that {@code migrate resolve} puts in charge, or empty. It is a field of {@code MigrationBack}
- *     and not a gated method, because a feature gate stays closed while a server is down
+ * @param keep the side that {@code migrate resolve} puts in charge, or empty
  */
 @GoStruct("MigrationRequest")
 public record MigrationRequest(

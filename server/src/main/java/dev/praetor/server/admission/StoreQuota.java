@@ -205,7 +205,7 @@ public final class StoreQuota {
             request = new TxnRequest(transaction.datacenter(), operations, transaction.writeRequest());
             updates = operations.size();
         }
-        Command shortened = new Command(command.type(), request, command.feature(), command.stamp());
+        Command shortened = new Command(command.type(), request, command.stamp());
         return Growth.measure(schema, shortened, raft.snapshot()).bytes() <= (long) updates * SHORT_UPDATE_BYTES
                 ? shortened
                 : null;

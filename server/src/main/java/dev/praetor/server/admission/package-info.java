@@ -29,7 +29,7 @@
  *       concurrent writes cannot claim the same free space. Deletions and bounded housekeeping are exempt.
  *   <li><b>Key rules.</b> {@link PrefixLedger} does the same for each prefix with a limit, and describes the one race
  *       in which that limit is exceeded. A started write may first wait in the {@link SyntaxQueue}.
- *   <li><b>Feature gate.</b> Once a feature is in use, no server without it can join; see {@code FeatureGate}.
+ *   <li><b>Cluster version.</b> No server can join that lacks it; see {@code VersionGate}.
  *   <li><b>Migration.</b> {@code PhaseGate} admits writes only while this cluster serves the datacenter. Before that
  *       ends, a <em>barrier</em> rejects new commands and waits for those in flight, so the last snapshot misses none.
  * </ul>

@@ -93,7 +93,7 @@ public final class CheckTracker implements LeaderTask {
     @GuardedBy("this")
     private long term;
 
-    /** Whether the feature is in use. Until then, restored checks stay as they are. */
+    /** Whether the cluster has had a check definition in this term. */
     @GuardedBy("this")
     private boolean owning;
 
@@ -136,7 +136,7 @@ public final class CheckTracker implements LeaderTask {
 
     @GuardedBy("this")
     private void load(StateSnapshot state) {
-        owning = CheckDefinitions.areActive(state);
+        owning = CheckDefinitions.existIn(state);
         if (!owning) {
             return;
         }

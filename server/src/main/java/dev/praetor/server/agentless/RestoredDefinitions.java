@@ -5,7 +5,6 @@ import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.Submission;
 import dev.praetor.model.agentless.Agentless;
 import dev.praetor.model.agentless.PruneDefinitions;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.server.leader.LeaderTask;
 import dev.praetor.server.leader.TaskSchedule;
 import dev.praetor.state.StateSnapshot;
@@ -13,7 +12,6 @@ import dev.praetor.state.agentless.CheckDefinitions;
 import dev.praetor.state.agentless.StoredDefinition;
 import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.command.Command;
-import dev.praetor.state.feature.UsedFeatures;
 import dev.praetor.state.lifecycle.AgentlessCommands;
 import java.time.Duration;
 import java.util.List;
@@ -22,11 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Resumes cluster-owned checks after a restore. Owned by the leader's executor.
- *
- * <p>A snapshot can bring definitions into a cluster that has never used the feature. This task then proposes a gated
- * command, which records the first use, and retries until every server supports it. The same command removes the
- * definitions of checks that were deleted by Consul or an earlier release, which do not know about definitions.
+ * Removes the restored definitions of checks that were deleted by Consul or an earlier release, which do not know about
+ * definitions. Owned by the leader's executor.
  */
 public final class RestoredDefinitions implements LeaderTask {
 
@@ -49,9 +44,8 @@ public final class RestoredDefinitions implements LeaderTask {
         if (!CheckDefinitions.existIn(state)) {
             return;
         }
-        boolean inUse = UsedFeatures.contains(state, Feature.AGENTLESS);
-        List<String> orphans = inUse ? orphans(state) : List.of();
-        if (inUse && orphans.isEmpty()) {
+        List<String> orphans = orphans(state);
+        if (orphans.isEmpty()) {
             return;
         }
         Executor callbacks = schedule.callbacks();
@@ -71,7 +65,7 @@ public final class RestoredDefinitions implements LeaderTask {
     private void proposed(long term, String error) {
         if (!error.isEmpty() && !warned && consensus.leadership().leading()) {
             warned = true;
-            LOG.atWarn().addKeyValue("error", error).log("cannot resume the restored checks; retrying");
+            LOG.atWarn().addKeyValue("error", error).log("cannot remove the definitions of deleted checks; retrying");
         }
         schedule.after(RETRY_DELAY, () -> start(term));
     }

@@ -9,10 +9,8 @@ import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.Leadership;
 import dev.praetor.consensus.Member;
-import dev.praetor.consensus.Submission;
 import dev.praetor.gossip.MemberStatus;
 import dev.praetor.model.catalog.Node;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.operator.AutopilotConfig;
 import dev.praetor.model.operator.AutopilotSetConfigRequest;
 import dev.praetor.model.operator.RaftCluster;
@@ -22,8 +20,6 @@ import dev.praetor.server.leader.LeaderTask;
 import dev.praetor.server.leader.LeaderWrites;
 import dev.praetor.server.leader.SafeSteps;
 import dev.praetor.state.catalog.CatalogReads;
-import dev.praetor.state.command.Command;
-import dev.praetor.state.feature.UsedFeatures;
 import dev.praetor.state.join.JoinTables;
 import dev.praetor.state.modules.MessageType;
 import dev.praetor.state.operator.AutopilotTable;
@@ -70,7 +66,6 @@ public final class Autopilot implements LeaderTask, AutoCloseable {
     private boolean leading;
     private boolean paused;
     private boolean changingVoters;
-    private boolean enablingZones;
     /**
      * This server's log position when the poll started. Others are compared against it, because the log may have
      * advanced since they responded.
@@ -200,16 +195,8 @@ public final class Autopilot implements LeaderTask, AutoCloseable {
         if (!paused && AutopilotTable.read(consensus.snapshot()) == null) {
             AutopilotSetConfigRequest request =
                     new AutopilotSetConfigRequest(datacenter, initialConfig, false, Responses.NO_TOKEN);
-            writes.write(
-                    term,
-                    MessageType.AUTOPILOT,
-                    request,
-                    LOG,
-                    "failed to initialize config",
-                    applied -> executor.execute(this::enableZones));
-            return;
+            writes.write(term, MessageType.AUTOPILOT, request, LOG, "failed to initialize config", _ -> {});
         }
-        enableZones();
     }
 
     @Override
@@ -284,37 +271,6 @@ public final class Autopilot implements LeaderTask, AutoCloseable {
         }
     }
 
-    /** Returns the node metadata key that names a server's zone, or an empty string while zones are not in effect. */
-    private String zoneTag() {
-        return UsedFeatures.contains(consensus.snapshot(), Feature.ZONES) ? config().redundancyZoneTag() : "";
-    }
-
-    /**
-     * Enables a redundancy zone tag that came from a configuration file or a snapshot, and so has not passed the
-     * feature gate. Writing the settings back unchanged makes it pass. The gate is needed because a leader of an older
-     * release would promote every non-voter.
-     */
-    private void enableZones() {
-        AutopilotConfig stored = AutopilotTable.read(consensus.snapshot());
-        if (paused
-                || enablingZones
-                || stored == null
-                || stored.redundancyZoneTag().equals(zoneTag())) {
-            return;
-        }
-        enablingZones = true;
-        AutopilotSetConfigRequest request = new AutopilotSetConfigRequest(datacenter, stored, true, Responses.NO_TOKEN);
-        consensus
-                .apply(new Command(MessageType.AUTOPILOT, request, Feature.ZONES), term)
-                .whenDone(outcome -> executor.execute(() -> {
-                    enablingZones = false;
-                    String error = Submission.error(outcome);
-                    if (!error.isEmpty() && leading) {
-                        LOG.atWarn().addKeyValue("error", error).log("redundancy zones are not in effect yet");
-                    }
-                }));
-    }
-
     private void assess() {
         if (closed) {
             return;
@@ -322,7 +278,7 @@ public final class Autopilot implements LeaderTask, AutoCloseable {
         Leadership leadership = consensus.leadership();
         ServerStats local = ServerStats.of(consensus);
         poller.recordLocal(self, local);
-        List<KnownServer> servers = directory.servers(zoneTag());
+        List<KnownServer> servers = directory.servers(config().redundancyZoneTag());
         List<Member> members = consensus.members();
         ServerStats newest = statsAtPollStart == null ? local : statsAtPollStart;
         HealthAssessment assessment = new HealthAssessment(
@@ -354,7 +310,6 @@ public final class Autopilot implements LeaderTask, AutoCloseable {
         reconcileTimer = timers.schedule(RECONCILE_INTERVAL, () -> executor.execute(this::reconcile));
         assess();
         AutopilotDecisions.removals(overview, config(), self, now()).forEach(this::remove);
-        enableZones();
         adjustVoters();
     }
 

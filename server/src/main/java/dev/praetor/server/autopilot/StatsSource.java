@@ -3,7 +3,7 @@ package dev.praetor.server.autopilot;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.protocol.Nothing;
 import dev.praetor.protocol.StatusMethods;
-import dev.praetor.server.feature.FeatureGate;
+import dev.praetor.server.feature.VersionGate;
 import dev.praetor.server.route.PeerCalls;
 import java.time.Duration;
 import java.util.List;
@@ -34,7 +34,7 @@ public interface StatsSource {
     }
 
     /** Returns a source that also checks, concurrently, that each server supports the features in use. */
-    default StatsSource withFeatures(FeatureGate gate) {
+    default StatsSource withFeatures(VersionGate gate) {
         return (server, timeout) -> {
             Reply<List<String>> missing = gate.missingFeatures(server.id());
             return fetch(server, timeout).then(report -> missing.map(names -> new Report(report.stats(), names)));

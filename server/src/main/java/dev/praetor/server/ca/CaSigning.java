@@ -123,7 +123,7 @@ record CaSigning(CaTools tools, CaManager manager) {
     Reply<Authority> ready() {
         return manager.ready()
                 .otherwise(cause -> Reply.failed(
-                        cause instanceof RpcException && ErrorCode.of(cause) != ErrorCode.FEATURE_UNAVAILABLE
+                        cause instanceof RpcException
                                 ? new RpcException(ErrorCode.CA_NOT_INITIALIZED, CaErrors.NOT_INITIALIZED)
                                 : cause));
     }

@@ -8,13 +8,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Recognizes a snapshot schedule that has recipients. Pure.
- *
- * <p>The cluster stores such a schedule even if a server is older or down. Waiting for the feature gate would leave the
- * unencrypted schedule running, whereas an older leader rejects the unknown key and saves nothing. The leader records
- * the feature's first use afterwards, which keeps further old servers out.
- */
+/** Recognizes a snapshot schedule that has recipients. Pure. */
 final class EncryptedSchedule {
 
     private EncryptedSchedule() {}

@@ -6,8 +6,6 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Backoff;
 import dev.praetor.consensus.Leadership;
 import dev.praetor.model.error.ErrorCode;
-import dev.praetor.model.feature.Feature;
-import dev.praetor.model.feature.FeatureErrors;
 import dev.praetor.model.settings.SettingsOffer;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.Nothing;
@@ -54,9 +52,7 @@ public final class SettingsAdoption {
     public Reply<Map<String, String>> prepare() {
         return new Retries<>(
                         "cannot read the cluster's settings, so nothing was changed",
-                        () -> requireSupport()
-                                .then(_ -> currentState())
-                                .map(state -> state.storedOrNone().values()))
+                        () -> currentState().map(state -> state.storedOrNone().values()))
                 .start();
     }
 
@@ -79,13 +75,6 @@ public final class SettingsAdoption {
                 .readIndex()
                 .map(_ -> context.consensus().snapshot().index())
                 .otherwise(_ -> Reply.failed(noLeader()));
-    }
-
-    /** An older server would apply a removed setting from its own files. One that is down must not block a repair. */
-    private Reply<Void> requireSupport() {
-        return context.features()
-                .isSupportedByLiveServers(Feature.SETTINGS_ADOPT)
-                .then(supported -> supported ? Reply.done() : context.features().require(Feature.SETTINGS_ADOPT));
     }
 
     private Reply<Map<String, String>> attempt() {
@@ -126,18 +115,7 @@ public final class SettingsAdoption {
         if (leadership.leaderId().isEmpty()) {
             return Reply.failed(noLeader());
         }
-        return context.peers()
-                .call(leadership.leaderId(), method, request, RPC_TIMEOUT)
-                .otherwise(cause ->
-                        Reply.failed(ErrorCode.of(cause) == ErrorCode.UNKNOWN_METHOD ? outdated(leadership) : cause));
-    }
-
-    private RpcException outdated(Leadership leadership) {
-        return new RpcException(
-                ErrorCode.FEATURE_UNAVAILABLE,
-                FeatureErrors.unavailable(
-                        Feature.SETTINGS_ADOPT,
-                        "requires an upgrade of " + context.nodeNames().apply(leadership.leaderId())));
+        return context.peers().call(leadership.leaderId(), method, request, RPC_TIMEOUT);
     }
 
     private static RpcException noLeader() {
@@ -177,9 +155,7 @@ public final class SettingsAdoption {
         }
 
         private void failed(int attempt, Throwable cause) {
-            if (ErrorCode.of(cause) == ErrorCode.FEATURE_UNAVAILABLE) {
-                result.fail(RpcException.from(cause));
-            } else if (context.clock().nanoTime() - startedNanos >= RETRY_TIMEOUT.toNanos()) {
+            if (context.clock().nanoTime() - startedNanos >= RETRY_TIMEOUT.toNanos()) {
                 result.fail(new RpcException(failure + ": " + cause.getMessage()
                         + "; check the servers with praetor doctor, and try again"));
             } else {

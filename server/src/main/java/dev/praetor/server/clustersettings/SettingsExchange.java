@@ -3,7 +3,6 @@ package dev.praetor.server.clustersettings;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.Leadership;
 import dev.praetor.consensus.Member;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.settings.SettingsFile;
 import dev.praetor.model.settings.SettingsOffer;
 import dev.praetor.model.settings.SettingsUpdate;
@@ -60,26 +59,14 @@ final class SettingsExchange {
     Reply<Boolean> synchronize(SettingsState state) {
         Leadership leadership = context.consensus().leadership();
         if (leadership.leading()) {
-            return store(state, settings(state), own.file().server())
-                    .then(stored -> useFeatures(state).map(_ -> stored));
+            return store(state, settings(state), own.file().server());
         }
         boolean known = state.storedOrNone().files().contains(own.file())
                 || state.updateTo(settings(state), local::isExported) == null;
         if (known || leadership.leaderId().isEmpty()) {
             return Reply.of(false);
         }
-        // An older leader would log an error for each attempt.
-        return context.features()
-                .require(Feature.SETTINGS)
-                .then(_ -> context.peers().call(leadership.leaderId(), SettingsMethods.OFFER, own, TIMEOUT));
-    }
-
-    /** Runs after the settings are stored, for the reason that {@link EncryptedSchedule} gives. */
-    private Reply<Void> useFeatures(SettingsState state) {
-        return EncryptedSchedule.matches(
-                        SettingsState.SCHEDULE, state.storedOrNone().value(SettingsState.SCHEDULE))
-                ? context.features().use(Feature.BACKUP_ENCRYPTION)
-                : Reply.done();
+        return context.peers().call(leadership.leaderId(), SettingsMethods.OFFER, own, TIMEOUT);
     }
 
     /** Returns whether this server has made an offer. */
@@ -134,9 +121,8 @@ final class SettingsExchange {
         if (update == null) {
             return Reply.of(false);
         }
-        return context.features()
-                .require(Feature.SETTINGS)
-                .then(_ -> context.proposals().propose(SettingsStateModule.UPDATE_SETTINGS, update, ""))
+        return context.proposals()
+                .propose(SettingsStateModule.UPDATE_SETTINGS, update, "")
                 .map(applied -> {
                     boolean stored = Objects.equals(applied.result(), true);
                     if (stored) {

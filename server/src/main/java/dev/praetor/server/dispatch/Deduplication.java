@@ -3,7 +3,7 @@ package dev.praetor.server.dispatch;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.error.ErrorMessages;
-import dev.praetor.model.feature.Feature;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.request.Ticket;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
@@ -40,7 +40,7 @@ public final class Deduplication {
     }
 
     private boolean isEnabled(StateSnapshot current) {
-        if (!enabled && UsedFeatures.contains(current, Feature.RECEIPTS)) {
+        if (!enabled && UsedFeatures.version(current).includes(ClusterVersion.V2)) {
             enabled = true;
         }
         return enabled;
@@ -55,7 +55,7 @@ public final class Deduplication {
             Services.Registered<Q, R> target, Q request, Permissions permissions, Ticket sent, String token) {
         TicketedWrite<Q, R> write = target.ticketed();
         StateSnapshot before = state.get();
-        // Until the feature is in use, a server might ignore the ticket in the log.
+        // Below version 2, a server might ignore the ticket in the log.
         if (write == null || !isEnabled(before)) {
             return Reply.failed(expired());
         }

@@ -115,10 +115,10 @@ public final class Proposals {
      *     with {@link NotLeaderException} if this server is not the leader, in which case retrying is safe
      */
     public Reply<Submission.Applied> propose(CommandType type, Record request, String errorPrefix) {
-        return propose(GatedFields.command(type, request), errorPrefix);
+        return propose(new Command(type, request), errorPrefix);
     }
 
-    /** Like {@link #propose(CommandType, Record, String)}, for a command that may name a gated feature. */
+    /** Like {@link #propose(CommandType, Record, String)}, for a complete command. */
     public Reply<Submission.Applied> propose(Command command, String errorPrefix) {
         try {
             CatalogLimits.check(command.request(), state());

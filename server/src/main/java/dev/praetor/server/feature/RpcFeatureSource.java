@@ -1,7 +1,6 @@
 package dev.praetor.server.feature;
 
 import dev.praetor.base.reply.Reply;
-import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.feature.SupportedFeatures;
 import dev.praetor.model.request.DCSpecificRequestCodec;
 import dev.praetor.protocol.FeatureMethods;
@@ -10,7 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 
-/** Fetches a server's features from its RPC port. A release that lacks the method supports none. Thread-safe. */
+/** Fetches a server's features from its RPC port.  Thread-safe. */
 public final class RpcFeatureSource implements FeatureSource {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
@@ -24,9 +23,7 @@ public final class RpcFeatureSource implements FeatureSource {
     @Override
     public Reply<Set<String>> fetch(String id) {
         return peers.call(id, FeatureMethods.SUPPORTED, DCSpecificRequestCodec.ZERO, TIMEOUT)
-                .map(response -> names(id, response))
-                .otherwise(cause ->
-                        ErrorCode.of(cause) == ErrorCode.UNKNOWN_METHOD ? Reply.of(Set.of()) : Reply.failed(cause));
+                .map(response -> names(id, response));
     }
 
     private static Set<String> names(String id, SupportedFeatures response) {

@@ -49,7 +49,7 @@ final class CheckReports {
                         transaction.writeRequest());
             default -> command.request();
         };
-        return new Command(command.type(), request, command.feature(), command.stamp());
+        return new Command(command.type(), request, command.stamp());
     }
 
     private static TxnOp replace(TxnOp operation, UnaryOperator<HealthCheck> replacement) {

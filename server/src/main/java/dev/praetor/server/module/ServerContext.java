@@ -4,10 +4,6 @@ import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.gossip.cluster.Pools;
-import dev.praetor.model.error.ErrorCode;
-import dev.praetor.model.feature.Feature;
-import dev.praetor.model.feature.FeatureErrors;
-import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.auth.TokenResolver;
 import dev.praetor.server.admission.StoreQuota;
 import dev.praetor.server.ca.MeshCa;
@@ -15,7 +11,7 @@ import dev.praetor.server.dispatch.GuardedCalls;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.events.EventBroadcast;
 import dev.praetor.server.failing.FailingEntries;
-import dev.praetor.server.feature.FeatureGate;
+import dev.praetor.server.feature.VersionGate;
 import dev.praetor.server.members.AllMembers;
 import dev.praetor.server.replication.Replication;
 import dev.praetor.server.route.DatacenterCalls;
@@ -35,7 +31,7 @@ import java.util.function.UnaryOperator;
  * @param datacenters sends RPCs to other datacenters
  * @param peers sends RPCs to the servers of this datacenter
  * @param replication the link to the primary datacenter
- * @param features reports which features the cluster supports; do not propose through it, which skips admission
+ * @param versionGate reports the cluster version; do not propose through it, which skips admission
  * @param members all agents of this datacenter, with and without gossip
  * @param events broadcasts events in the LAN pool
  * @param nodeNames resolves a Raft peer's ID to its node name
@@ -57,7 +53,7 @@ public record ServerContext(
         DatacenterCalls datacenters,
         PeerCalls peers,
         Replication replication,
-        FeatureGate features,
+        VersionGate versionGate,
         AllMembers members,
         EventBroadcast events,
         UnaryOperator<String> nodeNames,
@@ -87,24 +83,5 @@ public record ServerContext(
 
     public Pools pools() {
         return tools.pools();
-    }
-
-    /**
-     * Returns whether a feature that {@code operator finish-upgrade} turns on is available. A server without a data
-     * directory has nothing to downgrade, so it need not wait for that.
-     */
-    public boolean isEnabled(Feature feature) {
-        return settings.dataDirectory() == null || features.isOpen(feature);
-    }
-
-    /** Rejects a request for a feature unless {@code enabledWith} {@linkplain #isEnabled is enabled}. */
-    public void requireEnabled(Feature feature, Feature enabledWith) {
-        if (!isEnabled(enabledWith)) {
-            throw new RpcException(
-                    ErrorCode.FEATURE_UNAVAILABLE,
-                    FeatureErrors.unavailable(
-                            feature,
-                            "prevents a downgrade, so it is off until you run \"praetor operator finish-upgrade\""));
-        }
     }
 }

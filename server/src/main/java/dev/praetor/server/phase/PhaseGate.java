@@ -5,13 +5,13 @@ import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.ForwardingConsensus;
 import dev.praetor.consensus.Submission;
 import dev.praetor.model.error.ErrorCode;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.migration.MigrationRecord;
 import dev.praetor.model.migration.MigrationUpdate;
 import dev.praetor.model.migration.ReplayRequest;
 import dev.praetor.model.migration.StoredMigration;
 import dev.praetor.model.request.RestoreRequest;
 import dev.praetor.protocol.Method;
+import dev.praetor.protocol.MigrationMethods;
 import dev.praetor.protocol.Routing;
 import dev.praetor.protocol.StatusMethods;
 import dev.praetor.state.command.Command;
@@ -52,7 +52,7 @@ public final class PhaseGate extends ForwardingConsensus {
 
     /** Returns whether this server may handle a request with its own state. */
     public <Q> boolean serves(Method<Q, ?> method, Q request) {
-        if (isActive() || method.feature().equals(Feature.MIGRATION)) {
+        if (isActive() || MigrationMethods.includes(method)) {
             return true;
         }
         if (method.equals(StatusMethods.RAFT_STATS)) {

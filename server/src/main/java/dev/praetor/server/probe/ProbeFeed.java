@@ -1,15 +1,12 @@
 package dev.praetor.server.probe;
 
-import dev.praetor.base.reply.Outcome;
 import dev.praetor.check.CheckKind;
 import dev.praetor.check.CheckType;
 import dev.praetor.check.StoredChecks;
 import dev.praetor.model.agentless.Agentless;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.Node;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.server.endpoint.agentless.AgentlessModule;
-import dev.praetor.server.leader.TaskSchedule;
 import dev.praetor.server.module.ServerContext;
 import dev.praetor.state.ChangeSet;
 import dev.praetor.state.StateSnapshot;
@@ -20,7 +17,6 @@ import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.catalog.CatalogTables;
 import dev.praetor.state.catalog.CheckKey;
 import dev.praetor.state.tree.Cursor;
-import java.time.Duration;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -34,14 +30,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 final class ProbeFeed {
 
-    private static final Duration GATE_RETRY = Duration.ofSeconds(5);
-
     /** Lets other leader tasks run while a new leader loads many checks. */
     private static final int CHECKS_PER_TURN = 256;
 
     private final ServerContext context;
     private final AgentlessModule agentless;
-    private final TaskSchedule gateSchedule;
     private final Executor executor;
     private final ProbeCoordinator coordinator;
     private final ExternalChecks external;
@@ -61,20 +54,18 @@ final class ProbeFeed {
                 task.run();
             }
         });
-        this.gateSchedule = new TaskSchedule(context.timers(), executor);
         this.coordinator = new ProbeCoordinator(context, agentless, calls, executor, this::refresh);
         this.external = new ExternalChecks(agentless.tracker(), coordinator);
     }
 
     /** Loads the existing checks. Commits must already reach this object. */
     void start() {
-        loadOwnedOnceAllowed(state());
+        loadOwnedOnceDefined(state());
         applySettings();
     }
 
     void close() {
         closed = true;
-        gateSchedule.cancel();
         external.stopAll();
         coordinator.close();
     }
@@ -96,7 +87,7 @@ final class ProbeFeed {
 
     /** Called on the apply thread. */
     void committed(StateSnapshot state, ChangeSet changes) {
-        loadOwnedOnceAllowed(state);
+        loadOwnedOnceDefined(state);
         if (!probesOwned.get() && !probesExternal) {
             return;
         }
@@ -115,15 +106,14 @@ final class ProbeFeed {
         });
     }
 
-    /** A restore can bring definitions into a cluster whose feature gate is still closed. */
-    private void loadOwnedOnceAllowed(StateSnapshot state) {
-        if (!probesOwned.get() && CheckDefinitions.areActive(state) && probesOwned.compareAndSet(false, true)) {
+    /** Until there is a definition, commits cost nothing. */
+    private void loadOwnedOnceDefined(StateSnapshot state) {
+        if (!probesOwned.get() && CheckDefinitions.existIn(state) && probesOwned.compareAndSet(false, true)) {
             executor.execute(() -> markNode(state(), Agentless.NODE));
         }
     }
 
     private void applySettings() {
-        gateSchedule.cancel();
         if (suspended != agentless.settings().suspended()) {
             suspended = !suspended;
             markNode(state(), Agentless.NODE);
@@ -134,16 +124,7 @@ final class ProbeFeed {
         } else if (probesExternal) {
             external.admitWaiting(state());
         } else {
-            Executor callbacks = gateSchedule.callbacks();
-            context.features()
-                    .isSupportedByLiveServers(Feature.AGENTLESS)
-                    .whenDone(outcome -> callbacks.execute(() -> {
-                        if (outcome instanceof Outcome.Success<Boolean>(Boolean supported) && supported) {
-                            loadExternal();
-                        } else {
-                            gateSchedule.after(GATE_RETRY, this::applySettings);
-                        }
-                    }));
+            loadExternal();
         }
     }
 

@@ -255,7 +255,7 @@ final class GenerationWatch implements PoolListener {
         long started = System.nanoTime();
         StatusSurvey first = servers.survey(ids, RecoveryCoordinator.SURVEY_TIMEOUT, decisive);
         Duration remaining = RecoveryCoordinator.SURVEY_TIMEOUT.minusNanos(System.nanoTime() - started);
-        boolean conclusive = first.reports().size()  == ids.size()
+        boolean conclusive = first.reports().size() == ids.size()
                 || first.statuses().stream()
                         .anyMatch(status -> ClusterIds.supersedes(status.raft().cluster(), cluster));
         if (conclusive || remaining.compareTo(QUICK_RETRY.multipliedBy(10)) < 0) {
@@ -270,9 +270,7 @@ final class GenerationWatch implements PoolListener {
         Set<String> ids = new TreeSet<>();
         for (ServerMember server : servers.alive()) {
             String tag = server.member().tag(RaftClusters.TAG);
-            if (ClusterIds.supersedes(tag, cluster)
-                    || ClusterIds.supersedes(cluster, tag)
-                    ) {
+            if (ClusterIds.supersedes(tag, cluster) || ClusterIds.supersedes(cluster, tag)) {
                 ids.add(server.id());
             }
         }

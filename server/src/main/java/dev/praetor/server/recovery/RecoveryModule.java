@@ -13,7 +13,7 @@ import dev.praetor.model.doctor.Observation;
 import dev.praetor.model.doctor.Problem;
 import dev.praetor.model.doctor.Situation;
 import dev.praetor.model.doctor.Situation.Fact;
-import dev.praetor.model.feature.Feature;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.recovery.RaftPosition;
 import dev.praetor.model.recovery.ServerStatus;
 import dev.praetor.model.replicas.ReplicaReport;
@@ -299,7 +299,7 @@ public final class RecoveryModule implements ServerModule {
                 && context.consensus().members().size() > 1
                 && (context.consensus().leadership().leading()
                         || context.consensus().hasCaughtUp())
-                && !context.features().isUpgradeFinished();
+                && !context.versionGate().has(ClusterVersion.NEWEST);
     }
 
     private List<Observation> observe(ServerContext context, StatusClient servers, StatusSurvey survey) {
@@ -333,23 +333,19 @@ public final class RecoveryModule implements ServerModule {
                 .ifPresent(findings::add);
         findings.addAll(MissingServers.of(context).findings());
         if (!context.consensus().leadership().leaderId().isEmpty() && isUpgradeUnfinished(context)) {
-            findings.add(Problem.UPGRADE_UNFINISHED.observed(missingUntilFinished(context)));
+            findings.add(Problem.UPGRADE_UNFINISHED.observed(missingUntilFinished(context.versionGate().version())));
         }
         return findings;
     }
 
-    private static String missingUntilFinished(ServerContext context) {
-        if (!context.features().isOpen(Feature.RECEIPTS)) {
-            return "A write fails if its server does, because the feature \"receipts\" is not in use yet";
-        }
-        if (context.features().isOpen(Feature.CANARIES) && context.features().isOpen(Feature.RECEIPT_RESULTS)) {
-            return context.features().isOpen(Feature.KEY_INDEXES)
-                    ? "History omits canary trials, because the feature \"trial-history\" is not in use yet"
-                    : "Some KV watchers would miss a restore, because the feature \"key-indexes\" is not in use yet";
-        }
-        return context.features().isOpen(Feature.RECEIPT_RESULTS)
-                ? "\"kv sync -canary\" fails, because the feature \"canaries\" is not in use yet"
-                : "After many transactions, a write can fail if its server does, because the"
-                        + " feature \"receipt-results\" is not in use yet";
+    private static String missingUntilFinished(ClusterVersion version) {
+        String effect = switch (version) {
+            case V1 -> "A write fails if its server does";
+            case V2 -> "\"kv sync -canary\" fails";
+            case V3 -> "Some KV watchers would miss a restore";
+            default -> "The newest features are off";
+        };
+        return effect + ", because the cluster has version " + version.number() + " instead of "
+                + ClusterVersion.NEWEST.number();
     }
 }

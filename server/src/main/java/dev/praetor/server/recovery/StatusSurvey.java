@@ -13,7 +13,7 @@ import java.util.function.Predicate;
  *
  * @param errors the errors that servers responded with, by ID
  */
-record StatusSurvey(List<Report> reports,  Map<String, String> errors) {
+record StatusSurvey(List<Report> reports, Map<String, String> errors) {
     /** A status, and this server's clock before and after the request, in milliseconds since the epoch. */
     record Report(ServerStatus status, long sentMillis, long receivedMillis) {}
 

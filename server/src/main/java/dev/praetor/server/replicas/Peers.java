@@ -66,9 +66,7 @@ final class Peers {
                 .call(id, ReplicaMethods.HASHES, new HashRequest(checkpoint), CALL_TIMEOUT)
                 .map(response ->
                         response.id().equals(id) ? response : HashResponse.failed(id, "another server has its address"))
-                .otherwise(cause -> Reply.of(HashResponse.failed(
-                        id,
-                         "it did not respond: " + cause.getMessage())));
+                .otherwise(cause -> Reply.of(HashResponse.failed(id, "it did not respond: " + cause.getMessage())));
     }
 
     /** The requests to one server. Owned by the callback of the only request in flight. */

@@ -31,8 +31,8 @@
  * <h2>Alternatives that do not work</h2>
  *
  * An RPC cannot name the index to hash: servers publish a state per batch, their batches end at different entries, and
- * an idle cluster never reaches a future index. Storing results in the state would need a gated feature, whose first use
- * prevents a downgrade. A majority per table could condemn every server, each for another table.
+ * an idle cluster never reaches a future index. Storing results in the state would need a new cluster version,
+ * which prevents a downgrade. A majority per table could condemn every server, each for another table.
  */
 @NullMarked
 package dev.praetor.server.replicas;

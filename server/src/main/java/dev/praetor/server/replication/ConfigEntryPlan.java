@@ -10,15 +10,12 @@ import dev.praetor.model.config.entry.MeshConfigEntry;
 import dev.praetor.model.config.entry.MeshConfigEntryBuilder;
 import dev.praetor.model.config.entry.ProxyConfigEntry;
 import dev.praetor.model.config.entry.ServiceConfigEntry;
-import dev.praetor.model.feature.Feature;
-import dev.praetor.server.endpoint.GatedFields;
 import dev.praetor.server.endpoint.Responses;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.config.ConfigEntryStateModule;
 import dev.praetor.state.config.ConfigTables;
 import dev.praetor.state.config.TrialState;
-import dev.praetor.state.feature.UsedFeatures;
 import dev.praetor.state.modules.MessageType;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -34,8 +31,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The primary validated every step, but a round sees only the final result of many. Some results cannot be reached
  * by changing one entry at a time: both targets of a splitter must switch their protocol together, for example. The plan
- * tries the changes on a private copy of the state, and puts those that no order can apply into one batch. A batch is a
- * gated command, so it is used for nothing else.
+ * tries the changes on a private copy of the state, and puts those that no order can apply into one batch.
  */
 final class ConfigEntryPlan {
 
@@ -70,7 +66,7 @@ final class ConfigEntryPlan {
 
         Command command() {
             String operation = deletes ? ConfigEntryRequest.DELETE : ConfigEntryRequest.UPSERT;
-            return GatedFields.command(
+            return new Command(
                     MessageType.CONFIG_ENTRY, new ConfigEntryRequest("", operation, entry, Responses.NO_TOKEN));
         }
     }
@@ -93,15 +89,6 @@ final class ConfigEntryPlan {
         }
         List<Command> commands = new ArrayList<>();
         TrialState trial = TrialState.of(state);
-        boolean legacyRules = !UsedFeatures.contains(state, Feature.CHAIN_RULES);
-        if (legacyRules) {
-            // A change that needs the feature fails while a server is old or down, and must not hold up the others.
-            List<Change> late = new ArrayList<>(remaining);
-            moveValid(TrialState.withUsedFeatures(state), late, new ArrayList<>());
-            remaining.removeAll(late);
-            moveValid(trial, remaining, commands);
-            remaining.addAll(late);
-        }
         moveValid(trial, remaining, commands);
         boolean permissive = remaining.stream().anyMatch(Change::isPermissive);
         if (permissive) {
@@ -112,27 +99,15 @@ final class ConfigEntryPlan {
         }
         ConfigBatchRequest batch = tryTogether(trial, remaining);
         if (batch != null) {
-            commands.add(GatedFields.command(ConfigEntryStateModule.CONFIG_BATCH, batch));
+            commands.add(new Command(ConfigEntryStateModule.CONFIG_BATCH, batch));
             remaining.removeIf(change -> !change.deletes());
             moveValid(trial, remaining, commands);
         }
         if (permissive) {
             commands.add(restore(mesh).command());
         }
-        if (legacyRules) {
-            nameChainRules(state, commands);
-        }
         remaining.forEach(change -> commands.add(change.command()));
         return commands;
-    }
-
-    /** Marks the valid commands that need the feature. The gate cannot tell while the earlier ones are in flight. */
-    private static void nameChainRules(StateSnapshot state, List<Command> valid) {
-        TrialState trial = TrialState.withUsedFeatures(state);
-        valid.replaceAll(
-                command -> trial.apply(command).isEmpty() || command.feature().isGated()
-                        ? command
-                        : new Command(command.type(), command.request(), Feature.CHAIN_RULES));
     }
 
     /**

@@ -65,11 +65,6 @@ public interface ReplicatedKind<S, R> {
         return "";
     }
 
-    /** Returns an object with the same effect to store while this one is rejected, unless none is needed. */
-    default @Nullable R substitute(StateSnapshot state, R rejected) {
-        return null;
-    }
-
     /**
      * Returns whether a change is safe only after the changes of all {@linkplain #isGuard guards} have been stored.
      *

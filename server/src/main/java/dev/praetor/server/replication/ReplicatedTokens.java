@@ -7,14 +7,12 @@ import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.acl.ACLTokenBatchDeleteRequest;
 import dev.praetor.model.acl.ACLTokenBatchGetRequest;
 import dev.praetor.model.acl.ACLTokenBatchSetRequest;
-import dev.praetor.model.acl.ACLTokenBuilder;
 import dev.praetor.model.acl.ACLTokenCodec;
 import dev.praetor.model.acl.ACLTokenListRequest;
 import dev.praetor.model.acl.ACLTokenListStub;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.protocol.AclMethods;
 import dev.praetor.protocol.RpcException;
-import dev.praetor.server.endpoint.GatedFields;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.acl.AclTables;
 import dev.praetor.state.command.Command;
@@ -146,21 +144,6 @@ record ReplicatedTokens(String datacenter, BooleanSupplier linksReplicated)
         return Stream.concat(removals(removed), writes(written)).toList();
     }
 
-    /**
-     * A name needs a gated feature, but must not hold up a change of the token's permissions. Without a hash, the replica
-     * still counts as outdated.
-     */
-    @Override
-    public @Nullable ACLToken substitute(StateSnapshot state, ACLToken rejected) {
-        ACLToken stored = state.table(AclTables.TOKENS).rows().get(AclTables.key(rejected.accessorId()));
-        ACLToken unnamed = ACLTokenBuilder.from(rejected)
-                .name("")
-                .hash(null)
-                .raftIndex(stored == null ? rejected.raftIndex() : stored.raftIndex())
-                .build();
-        return rejected.name().isEmpty() || unnamed.equals(stored) ? null : unnamed;
-    }
-
     @Override
     public String obstacle(StateSnapshot state, ACLToken written) {
         return MissingLinks.of(state, written);
@@ -173,7 +156,7 @@ record ReplicatedTokens(String datacenter, BooleanSupplier linksReplicated)
 
     private static Stream<Command> writes(List<ACLToken> objects) {
         return Batches.ofObjects(objects, ACLTokenCodec.INSTANCE).stream()
-                .map(tokens -> GatedFields.command(
+                .map(tokens -> new Command(
                         MessageType.ACL_TOKEN_SET, new ACLTokenBatchSetRequest(tokens, false, true, false, true)));
     }
 }

@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
  * applies each change that is still missing on its own, which also tells which error belongs to which object.
  */
 record RoundWrites<S, R>(ReplicatedKind<S, R> kind, ReplicationTools tools, long term) {
-    /** Single changes share the wait for a server that does not respond to the feature gate. */
+    /** Single changes share their disk syncs. */
     private static final int SINGLES_IN_FLIGHT = 64;
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
@@ -126,12 +126,6 @@ record RoundWrites<S, R>(ReplicatedKind<S, R> kind, ReplicationTools tools, long
         List<Command> commands = new ArrayList<>();
         List<Change<R>> owners = new ArrayList<>();
         for (Change<R> change : changes) {
-            R object = change.object();
-            R substitute =
-                    object == null ? null : kind.substitute(tools.consensus().snapshot(), object);
-            if (substitute != null) {
-                commands.addAll(commands(List.of(new Change<>(change.key(), change.version(), substitute))));
-            }
             commands.addAll(commands(List.of(change)));
             owners.addAll(Collections.nCopies(commands.size() - owners.size(), change));
         }

@@ -4,7 +4,6 @@ import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.Member;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.heartbeat.RestartNotice;
 import dev.praetor.protocol.RestartMethods;
 import dev.praetor.server.endpoint.Responses;
@@ -45,10 +44,7 @@ public record RestartModule(RestartWindows windows) implements ServerModule {
             return Reply.of(false);
         }
         LOG.atInfo().addKeyValue("member", notice.node()).log("member is restarting, keeping its health");
-        return tellPeers(context, notice)
-                .then(_ -> context.features().isSupportedByLiveServers(Feature.RESTARTS))
-                .then(supported -> supported ? Reply.done() : context.features().require(Feature.RESTARTS))
-                .map(_ -> true);
+        return tellPeers(context, notice);
     }
 
     private static Reply<Boolean> tellPeers(ServerContext context, RestartNotice notice) {

@@ -30,7 +30,6 @@ import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,7 +52,6 @@ public final class LocalSnapshots implements SnapshotService {
     private final SnapshotSettings settings;
     private final CredentialPolicy credentials;
     private final Function<StateSnapshot, String> review;
-    private final Supplier<Reply<Void>> beforeRestore;
     private final Semaphore saves;
 
     /**
@@ -69,9 +67,7 @@ public final class LocalSnapshots implements SnapshotService {
             Executor leaderExecutor,
             SnapshotSettings settings,
             CredentialPolicy credentials,
-            Function<StateSnapshot, String> review,
-            Supplier<Reply<Void>> beforeRestore) {
-        this.beforeRestore = beforeRestore;
+            Function<StateSnapshot, String> review) {
         this.consensus = consensus;
         this.meta = meta;
         this.clock = clock;
@@ -128,7 +124,7 @@ public final class LocalSnapshots implements SnapshotService {
 
     @Override
     public Reply<Restored> restore(SnapshotRequest request, InputStream archive) {
-        return beforeRestore.get().then(_ -> term()).then(term -> {
+        return term().then(term -> {
             PendingReply<Restored> reply = new PendingReply<>();
             Author author = Authors.ofSecret(request.token(), request.origin(), consensus.snapshot());
             threads.execute(() ->

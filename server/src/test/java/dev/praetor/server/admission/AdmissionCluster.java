@@ -5,6 +5,7 @@ import dev.praetor.model.acl.ACLPolicy;
 import dev.praetor.model.acl.ACLPolicyBuilder;
 import dev.praetor.model.acl.ACLPolicySetRequest;
 import dev.praetor.model.acl.ACLToken;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.kv.DirEntryBuilder;
 import dev.praetor.model.kv.KVSRequest;
@@ -30,10 +31,15 @@ final class AdmissionCluster implements AutoCloseable {
 
     static final String ROOT = "aaaaaaaa-0000-4000-8000-000000000001";
 
-    final TestCluster servers = new TestCluster(3);
+    final TestCluster servers;
     final TestServer leader;
 
     AdmissionCluster() {
+        this(ClusterVersion.NEWEST);
+    }
+
+    AdmissionCluster(ClusterVersion version) {
+        servers = new TestCluster(3, version.names());
         servers.acl = new AclSettings(
                 true, false, "extend-cache", false, ROOT, UnaryOperator.identity(), Duration.ofMinutes(1));
         leader = servers.start(0);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.base.Bytes;
 import dev.praetor.gossip.cluster.CapacityTag;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.txn.TxnResponse;
 import dev.praetor.protocol.KvMethods;
 import dev.praetor.protocol.SessionMethods;
@@ -33,7 +34,9 @@ class QuotaReserveTest {
     private static final String ADVERTISEMENTS = "vault/core/leader/";
     private static final String ADVERTISEMENT = "a".repeat(1_800);
 
-    private final AdmissionCluster cluster = new AdmissionCluster();
+    /** This version keeps no receipts, which take memory outside the quota. */
+    private final AdmissionCluster cluster = new AdmissionCluster(ClusterVersion.V1);
+
     private int names;
     private String vaultSession = "";
     private String vaultId = "";

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.praetor.gossip.cluster.CapacityTag;
 import dev.praetor.model.catalog.HealthCheck;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.protocol.AclMethods;
 import dev.praetor.protocol.KvMethods;
 import dev.praetor.protocol.SessionMethods;
@@ -33,7 +34,9 @@ class QuotaTest {
     private static final String FULL = "State store quota exceeded";
     private static final String LARGE = "x".repeat(100_000);
 
-    private final AdmissionCluster cluster = new AdmissionCluster();
+    /** This version keeps no receipts, which take memory outside the quota. */
+    private final AdmissionCluster cluster = new AdmissionCluster(ClusterVersion.V1);
+
     private int keys;
 
     @BeforeEach

@@ -20,7 +20,6 @@ import dev.praetor.protocol.QueryMethods;
 import dev.praetor.protocol.SessionMethods;
 import dev.praetor.protocol.TxnMethods;
 import dev.praetor.server.TestServer.Call;
-import dev.praetor.state.feature.UsedFeatures;
 import dev.praetor.state.kv.KeyReads;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
@@ -70,7 +69,6 @@ class RacingWritesTest {
         assertThat(race(() -> cluster.register(ROOT, DB), () -> cluster.register(web, WEB))
                         .error())
                 .isEqualTo(DENIED);
-        assertThat(UsedFeatures.names(cluster.state())).isEmpty();
     }
 
     @Test

@@ -6,7 +6,6 @@ import dev.praetor.base.time.ManualClock;
 import dev.praetor.model.backup.BackupReport;
 import dev.praetor.model.backup.BackupReportRequest;
 import dev.praetor.model.backup.BackupStatus;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.request.DCSpecificRequestCodec;
 import dev.praetor.protocol.BackupMethods;
 import dev.praetor.protocol.snapshot.BackupConfig;
@@ -15,7 +14,6 @@ import dev.praetor.protocol.snapshot.LocalDestination;
 import dev.praetor.server.TestServer;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.state.backup.BackupStateModule;
-import dev.praetor.state.feature.UsedFeatures;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,13 +45,11 @@ class BackupModuleTest {
     }
 
     @Test
-    void clusterWithoutAScheduleCanStillBeDowngraded() {
+    void clusterWithoutAScheduleStoresNoReport() {
         server.node.backups().configure(new BackupConfig("", false, _ -> BackupPlan.NONE), "");
         server.advance(Duration.ofMinutes(1));
 
         assertThat(reports()).isEmpty();
-        assertThat(UsedFeatures.contains(server.node.consensus().snapshot(), Feature.BACKUP))
-                .isFalse();
     }
 
     @Test

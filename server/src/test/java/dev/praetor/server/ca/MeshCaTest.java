@@ -28,7 +28,7 @@ import dev.praetor.protocol.ConnectCaMethods;
 import dev.praetor.protocol.Method;
 import dev.praetor.server.TestServer;
 import dev.praetor.server.ca.vault.CredentialPolicy;
-import dev.praetor.state.feature.UsedFeatures;
+import dev.praetor.state.connect.CaTables;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
@@ -98,10 +98,10 @@ class MeshCaTest {
     @Test
     void initializesOnFirstUse() {
         server.advance(Duration.ofMinutes(1));
-        assertThat(UsedFeatures.names(server.node.consensus().snapshot())).isEmpty();
+        assertThat(CaTables.config(server.node.consensus().snapshot())).isNull();
 
         assertThat(ca.roots().trustDomain()).matches("[0-9a-f-]{36}\\.consul");
-        assertThat(UsedFeatures.names(server.node.consensus().snapshot())).containsExactly("mesh");
+        assertThat(CaTables.config(server.node.consensus().snapshot())).isNotNull();
     }
 
     @Test

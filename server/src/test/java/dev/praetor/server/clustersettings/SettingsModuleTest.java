@@ -6,14 +6,12 @@ import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.backup.SharedSchedule;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.settings.SettingsFile;
 import dev.praetor.model.settings.SettingsOffer;
 import dev.praetor.model.settings.SettingsReport;
 import dev.praetor.protocol.SettingsMethods;
 import dev.praetor.protocol.settings.HistorySettings;
 import dev.praetor.protocol.settings.LocalSettings;
-import dev.praetor.server.ServerRelease;
 import dev.praetor.server.TestCluster;
 import dev.praetor.server.TestRestores;
 import dev.praetor.server.TestServer;
@@ -23,14 +21,12 @@ import dev.praetor.server.journal.Section;
 import dev.praetor.server.journal.Selection;
 import dev.praetor.state.backup.BackupStateModule;
 import dev.praetor.state.backup.BackupTable;
-import dev.praetor.state.feature.UsedFeatures;
 import dev.praetor.state.settings.SettingsTable;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -116,7 +112,7 @@ class SettingsModuleTest {
     }
 
     private static boolean isUsed(TestServer server) {
-        return UsedFeatures.contains(server.node.consensus().snapshot(), Feature.SETTINGS);
+        return SettingsState.of(server.node.consensus().snapshot()).stored() != null;
     }
 
     @Test
@@ -160,25 +156,6 @@ class SettingsModuleTest {
         configure(leaderFirst().get(1), Map.of(SCHEDULE, SettingsFile.OPT_OUT));
 
         assertThat(isUsed(leaderFirst().getFirst())).isFalse();
-    }
-
-    @Test
-    void eachServerUsesItsOwnFileUntilTheLastIsUpgraded() {
-        servers.add(cluster.start(0));
-        servers.add(cluster.start(1));
-        cluster.release = new ServerRelease(Set.of(), List.of());
-        start();
-        Agent first = configure(servers.get(0), Map.of(API, "true"));
-        Agent second = configure(servers.get(1), Map.of());
-        assertThat(first.applied).isEqualTo(Map.of(API, "true"));
-        assertThat(second.applied).isEmpty();
-        assertThat(isUsed(servers.get(0))).isFalse();
-
-        servers.removeLast().close();
-        cluster.release = ServerRelease.CURRENT;
-        start();
-
-        assertThat(second.applied).isEqualTo(Map.of(API, "true"));
     }
 
     @Test
@@ -387,18 +364,7 @@ class SettingsModuleTest {
     }
 
     @Test
-    void adoptionNamesAServerThatNeedsAnUpgrade() {
-        servers.add(cluster.start(0));
-        servers.add(cluster.start(1));
-        cluster.release = new ServerRelease(Set.of(Feature.SETTINGS), List.of());
-        start();
-        configure(servers.get(0), Map.of(API, "true"));
-
-        assertThat(error(prepare(servers.get(0)))).endsWith("\"settings-adopt\" requires an upgrade of server-2");
-    }
-
-    @Test
-    void adoptionAndRemovalUseNoNewFeature() {
+    void adoptingEmptyFilesStoresNothing() {
         try (TestServer server = new TestServer()) {
             configure(server, Map.of());
             assertThat(adopt(server)).containsExactly(new Outcome.Success<>(Map.of()));
@@ -407,8 +373,6 @@ class SettingsModuleTest {
             configure(server, Map.of(API, "true"));
             configure(server, Map.of());
             assertThat(prepare(server)).containsExactly(new Outcome.Success<>(Map.of()));
-            assertThat(UsedFeatures.contains(server.node.consensus().snapshot(), Feature.SETTINGS_ADOPT))
-                    .isFalse();
         }
     }
 
@@ -439,29 +403,5 @@ class SettingsModuleTest {
                             record -> keys.add(record.name().utf8()));
             assertThat(keys).containsExactly("secrets/after");
         }
-    }
-
-    @Test
-    void recipientsReachAnOlderServerAtOnceAndAreAFirstUseAfterItsUpgrade() {
-        servers.add(cluster.start(0));
-        servers.add(cluster.start(1));
-        cluster.release = new ServerRelease(Set.of(Feature.SETTINGS), List.of());
-        start();
-        configure(servers.get(0), Map.of());
-        configure(servers.get(1), Map.of());
-        Agent older = configure(servers.get(2), Map.of(SCHEDULE, "{}"));
-        Map<String, String> encrypted = Map.of(SCHEDULE, "{\"snapshot\":{\"recipients\":[\"age1\"]}}");
-
-        configure(servers.get(0), encrypted);
-        assertThat(older.applied).isEqualTo(encrypted);
-        assertThat(UsedFeatures.contains(servers.get(0).node.consensus().snapshot(), Feature.BACKUP_ENCRYPTION))
-                .isFalse();
-
-        servers.removeLast().close();
-        cluster.release = ServerRelease.CURRENT;
-        start();
-        configure(servers.get(2), Map.of());
-        assertThat(UsedFeatures.contains(servers.get(0).node.consensus().snapshot(), Feature.BACKUP_ENCRYPTION))
-                .isTrue();
     }
 }

@@ -7,7 +7,6 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Authorizer;
 import dev.praetor.model.acl.rule.Resource;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.DCSpecificRequestCodec;
 import dev.praetor.protocol.Encodings;
@@ -90,7 +89,6 @@ class ServicesTest {
     private static Method<Nothing, Nothing> openMethod(PermissionRules<Nothing> permissions) {
         return new Method<>(
                 "Test.Open",
-                Feature.BASELINE,
                 permissions,
                 RateClass.READ,
                 MethodMetrics.NONE,

@@ -8,10 +8,7 @@ import dev.praetor.consensus.Consensus;
 import dev.praetor.model.config.ConfigEntryRequest;
 import dev.praetor.model.config.batch.ConfigBatchRequest;
 import dev.praetor.model.config.entry.ConfigEntry;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.protocol.ConfigMethods;
-import dev.praetor.server.ServerRelease;
-import dev.praetor.server.TestCluster;
 import dev.praetor.server.TestEntries;
 import dev.praetor.server.TestRestores;
 import dev.praetor.server.TestServer;
@@ -21,11 +18,9 @@ import dev.praetor.server.leader.TaskSchedule;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.config.ConfigTables;
 import dev.praetor.state.config.FindEntries;
-import dev.praetor.state.feature.UsedFeatures;
 import dev.praetor.state.machine.StateMachine;
 import dev.praetor.state.modules.MessageType;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -55,19 +50,13 @@ final class ChainRulesTest {
                 .rejected();
     }
 
-    private static boolean isUsed(TestServer server) {
-        return UsedFeatures.contains(server.node.consensus().snapshot(), Feature.CHAIN_RULES);
-    }
-
     @Test
-    void onlyAWriteThatNeedsTheFeatureUsesIt() {
+    void writesFollowTheRulesOfCompilation() {
         try (TestServer server = new TestServer()) {
             assertThat(write(server, TO_PEER)).isTrue();
             assertThatThrownBy(() -> write(server, BACK)).hasMessageContaining("detected circular resolver redirect");
-            assertThat(isUsed(server)).isFalse();
 
             assertThat(write(server, RESOLVER)).isTrue();
-            assertThat(isUsed(server)).isTrue();
             assertThatThrownBy(() -> write(server, BACK)).hasMessageContaining("detected circular resolver redirect");
             assertThat(writeAtomically(server, BACK)).isFalse();
         }
@@ -105,7 +94,6 @@ final class ChainRulesTest {
                 assertThat(write.test(server))
                         .as("write %d", writes.indexOf(write))
                         .isTrue();
-                assertThat(isUsed(server)).isTrue();
             }
         }
     }
@@ -143,36 +131,5 @@ final class ChainRulesTest {
         assertThat(FindEntries.ofKind(machine.snapshot(), "service-resolver"))
                 .extracting(ConfigEntry::name)
                 .containsExactly("a", "b");
-    }
-
-    @Test
-    void aWriteIsRejectedWhileAServerWouldDropIt() {
-        try (TestCluster cluster = new TestCluster(3)) {
-            TestServer leader = cluster.start(0);
-            cluster.start(1);
-            cluster.release = new ServerRelease(Set.of(), List.of());
-            cluster.start(2);
-            cluster.timers.advance(TestCluster.ELECTION);
-
-            assertThatThrownBy(() -> write(leader, RESOLVER)).hasMessageContaining("chain-rules");
-            assertThat(write(leader, HTTP)).isTrue();
-        }
-    }
-
-    private static ChainRulesUse trial(ConfigEntry entry, boolean primary) {
-        Command command = new Command(MessageType.CONFIG_ENTRY, ConfigBatchRequest.upsert(entry));
-        return ChainRulesUse.of(command, TestEntries.stateWith(TO_PEER, RESOLVER), () -> primary);
-    }
-
-    @Test
-    void aSecondaryProposesAnEntryThatOnlyTheOldRulesAccept() {
-        assertThat(trial(BACK, true).error()).contains("circular resolver redirect");
-        assertThat(trial(BACK, false)).isEqualTo(new ChainRulesUse(false, ""));
-    }
-
-    @Test
-    void theLogDecidesAWriteThatFailsBothTrials() {
-        assertThat(trial(entry("service-splitter", "db", "'Splits': [{'Weight': 100}]"), true))
-                .isEqualTo(new ChainRulesUse(false, ""));
     }
 }

@@ -21,13 +21,10 @@ import dev.praetor.model.txn.TxnRequest;
 import dev.praetor.protocol.QueryMethods;
 import dev.praetor.protocol.SessionMethods;
 import dev.praetor.protocol.TxnMethods;
-import dev.praetor.server.ServerRelease;
-import dev.praetor.server.TestCluster;
 import dev.praetor.server.TestRestores;
 import dev.praetor.server.TestServer;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.Command;
-import dev.praetor.state.feature.UsedFeatures;
 import dev.praetor.state.kv.KeyReads;
 import dev.praetor.state.kv.KeyStateModule;
 import dev.praetor.state.machine.StateMachine;
@@ -37,7 +34,6 @@ import dev.praetor.state.session.GetSession;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Session IDs in another letter case. The expected results are those of Consul 1.21.4. */
@@ -127,7 +123,7 @@ final class IdCaseTest {
     }
 
     @Test
-    void renewingWatchingAndDestroyingNeedNoFeature() {
+    void renewingWatchingAndDestroyingIgnoreTheCase() {
         try (TestServer server = new TestServer()) {
             String id = createSession(server);
             server.advance(Duration.ofSeconds(15));
@@ -144,7 +140,6 @@ final class IdCaseTest {
 
             assertThat(watch.value().sessions()).isNullOrEmpty();
             assertThatThrownBy(() -> server.key("lock", "k", "", id)).hasMessageContaining("invalid session");
-            assertThat(UsedFeatures.names(state(server))).isEmpty();
         }
     }
 
@@ -166,8 +161,9 @@ final class IdCaseTest {
         try (TestServer server = new TestServer()) {
             String id = createSession(server);
             StateMachine machine = new StateMachine();
-            machine.restore(state(server));
             long index = state(server).index();
+            // A restore keeps the new machine's features, which are none.
+            machine.replace(index, state(server), true);
 
             machine.apply(
                     index + 1,
@@ -176,21 +172,6 @@ final class IdCaseTest {
 
             assertThat(KeyReads.get(machine.snapshot(), Bytes.of("k"))).isNull();
             assertThat(GetSession.find(machine.snapshot(), id)).isNotNull();
-        }
-    }
-
-    @Test
-    void aLockIsRejectedWhileAServerWouldDropIt() {
-        try (TestCluster cluster = new TestCluster(3)) {
-            TestServer leader = cluster.start(0);
-            cluster.start(1);
-            cluster.release = new ServerRelease(Set.of(), List.of());
-            cluster.start(2);
-            cluster.timers.advance(TestCluster.ELECTION);
-            String id = createSession(leader);
-
-            assertThatThrownBy(() -> leader.key("lock", "k", "", id)).hasMessageContaining("id-case");
-            assertThat(leader.key("lock", "k", "", lower(id))).isTrue();
         }
     }
 }

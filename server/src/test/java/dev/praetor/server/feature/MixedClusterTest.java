@@ -2,10 +2,10 @@ package dev.praetor.server.feature;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.Member;
 import dev.praetor.model.error.ErrorCode;
-import dev.praetor.model.feature.Feature;
+import dev.praetor.model.feature.ClusterVersion;
+import dev.praetor.model.feature.FinishUpgradeRequest;
 import dev.praetor.model.kv.KVSRequest;
 import dev.praetor.model.kv.KVSRequestCodec;
 import dev.praetor.model.operator.AutopilotServerHealth;
@@ -13,7 +13,6 @@ import dev.praetor.model.request.DCSpecificRequestCodec;
 import dev.praetor.model.wire.Codecs;
 import dev.praetor.protocol.FeatureMethods;
 import dev.praetor.protocol.Method;
-import dev.praetor.protocol.MethodMetrics;
 import dev.praetor.protocol.OperatorMethods;
 import dev.praetor.protocol.PermissionRules;
 import dev.praetor.protocol.RateClass;
@@ -29,50 +28,38 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Servers of different releases in one cluster. */
 class MixedClusterTest {
 
-    private static final Method<KVSRequest, Boolean> PUT = method("Widget.Put", Widgets.FEATURE);
-    private static final Method<KVSRequest, Boolean> READ = method("Widget.Read", Widgets.FEATURE);
-    /** Proposes the gated command without declaring its feature. */
-    private static final Method<KVSRequest, Boolean> UNDECLARED_PUT = method("Widget.UndeclaredPut", Feature.BASELINE);
+    private static final Method<KVSRequest, Boolean> PUT = new Method<>(
+            "Widget.Put",
+            PermissionRules.none(),
+            RateClass.WRITE,
+            Routing.write(),
+            KVSRequestCodec.INSTANCE,
+            Codecs.BOOL);
 
-    private static final ServerModule MODULE = (registry, context) -> {
-        for (Method<KVSRequest, Boolean> method : List.of(PUT, UNDECLARED_PUT)) {
-            registry.method(
-                    method,
-                    (request, _) -> context.proposals()
-                            .propose(Widgets.COMMAND, request, "raft apply failed: ")
-                            .map(_ -> Responses.unshared(true)));
-        }
-        registry.method(READ, (_, _) -> Reply.of(Responses.unshared(true)));
-    };
+    private static final ServerModule MODULE = (registry, context) -> registry.method(
+            PUT,
+            (request, _) -> context.proposals()
+                    .propose(Widgets.COMMAND, request, "raft apply failed: ")
+                    .map(_ -> Responses.unshared(true)));
 
-    private static final ServerRelease OLD = new ServerRelease(Set.of(), List.of());
-    private static final ServerRelease NEW = new ServerRelease(Set.of(Widgets.FEATURE), List.of(MODULE));
-    private static final ServerRelease NEWEST =
-            new ServerRelease(Set.of(Widgets.FEATURE, new Feature("gadgets")), List.of(MODULE));
+    private static final ServerRelease OLD = new ServerRelease(Widgets.PREVIOUS, List.of());
+    private static final ServerRelease NEW = new ServerRelease(ClusterVersion.NEWEST, List.of(MODULE));
+    private static final List<String> ADDED = ClusterVersion.NEWEST.names().stream()
+            .filter(name -> !Widgets.PREVIOUS.names().contains(name))
+            .sorted()
+            .toList();
 
+    private static final FinishUpgradeRequest FINISH = new FinishUpgradeRequest("", TestServer.NO_TOKEN);
     private static final KVSRequest REQUEST = Widgets.put("k");
 
-    private final TestCluster cluster = new TestCluster(3);
+    private final TestCluster cluster = new TestCluster(3, Widgets.PREVIOUS.names());
     private final Map<Integer, TestServer> servers = new HashMap<>();
-
-    private static Method<KVSRequest, Boolean> method(String name, Feature feature) {
-        return new Method<>(
-                name,
-                feature,
-                PermissionRules.none(),
-                RateClass.WRITE,
-                MethodMetrics.NONE,
-                Routing.write(),
-                KVSRequestCodec.INSTANCE,
-                Codecs.BOOL);
-    }
 
     @AfterEach
     void stop() {
@@ -104,12 +91,12 @@ class MixedClusterTest {
         cluster.gossip.alive(FakeGossip.server("server-3", "3", 8303, Map.of()));
     }
 
-    private static List<String> features(TestServer server) {
-        return server.call(FeatureMethods.LIST, DCSpecificRequestCodec.ZERO);
+    private static boolean finishUpgrade(TestServer server) {
+        return server.call(FeatureMethods.FINISH_UPGRADE, FINISH);
     }
 
     private static void assertUnused(TestServer server) {
-        assertThat(UsedFeatures.names(server.node.consensus().snapshot())).isEmpty();
+        assertThat(UsedFeatures.version(server.node.consensus().snapshot())).isEqualTo(Widgets.PREVIOUS);
         assertThat(Widgets.count(server.node.consensus().snapshot())).isZero();
     }
 
@@ -121,109 +108,88 @@ class MixedClusterTest {
     }
 
     @Test
-    void listsOnlyWhatEveryServerSupports() {
-        TestServer leader = start(NEWEST, OLD, NEW);
-        assertThat(features(leader)).isEmpty();
-        run(1, NEWEST);
-        assertThat(features(servers.get(1))).containsExactly("widgets");
-        run(2, NEWEST);
-        assertThat(features(leader)).containsExactly("gadgets", "widgets");
-        assertUnused(leader);
-    }
-
-    @Test
-    void rejectsGatedMethodsAndCommandsAndNamesTheOldServers() {
+    void newerCommandWaitsForFinishUpgradeWhichNamesTheOldServers() {
         TestServer leader = start(NEW, OLD, OLD);
-        for (Method<KVSRequest, Boolean> method : List.of(READ, PUT, UNDECLARED_PUT)) {
-            assertThat(leader.start(method, REQUEST).error())
-                    .endsWith("\"widgets\" requires an upgrade of server-1, server-2")
-                    .matches(error -> ErrorCode.parse(error) == ErrorCode.FEATURE_UNAVAILABLE);
-        }
-        assertUnused(leader);
-    }
 
-    @Test
-    void followerNamesAnOldLeader() {
-        start(OLD, NEW, NEW);
-        assertThat(features(servers.get(1))).isEmpty();
-        assertThat(servers.get(1).start(PUT, REQUEST).error()).endsWith("requires an upgrade of server-0");
+        assertThat(leader.rejection(PUT, REQUEST))
+                .contains("praetor operator finish-upgrade")
+                .matches(error -> ErrorCode.parse(error) == ErrorCode.FEATURE_UNAVAILABLE);
+        assertThat(leader.rejection(FeatureMethods.FINISH_UPGRADE, FINISH))
+                .endsWith("requires an upgrade of server-1 and an upgrade of server-2")
+                .matches(error -> ErrorCode.parse(error) == ErrorCode.FEATURE_UNAVAILABLE);
+        assertUnused(leader);
+
+        run(1, NEW);
+        run(2, NEW);
+        assertThat(leader.rejection(PUT, REQUEST)).contains("praetor operator finish-upgrade");
+        assertThat(finishUpgrade(leader)).isTrue();
+        assertThat(leader.call(PUT, REQUEST)).isTrue();
     }
 
     @Test
     void nonVoterCounts() {
         TestServer leader = start(NEW, NEW, NEW);
         join(OLD);
+
         assertThat(leader.node.consensus().members()).contains(new Member("3", "127.0.0.1:8303", false));
-        assertThat(features(leader)).isEmpty();
-        assertThat(leader.start(PUT, REQUEST).error()).endsWith("requires an upgrade of server-3");
+        assertThat(leader.rejection(FeatureMethods.FINISH_UPGRADE, FINISH)).endsWith("requires an upgrade of server-3");
     }
 
     @Test
-    void serverThatNeverRespondedSupportsNothing() {
+    void stoppedServerPreventsOnlyTheRaise() {
         TestServer leader = start(NEW, NEW, NEW);
         servers.get(2).close();
-        assertThat(features(leader)).isEmpty();
-        assertThat(leader.start(READ, REQUEST).error()).contains("requires a response from server-2");
-    }
 
-    @Test
-    void stoppedServerKeepsAFeatureListedButPreventsItsFirstUse() {
-        TestServer leader = start(NEW, NEW, NEW);
-        assertThat(features(leader)).containsExactly("widgets");
-        servers.get(2).close();
-        assertThat(features(leader)).containsExactly("widgets");
-        assertThat(leader.call(READ, REQUEST)).isTrue();
-        assertThat(leader.start(PUT, REQUEST).error()).contains("requires a response from server-2");
+        assertThat(leader.call(FeatureMethods.LIST, DCSpecificRequestCodec.ZERO))
+                .containsExactlyInAnyOrderElementsOf(ClusterVersion.SHARED.names());
+        assertThat(leader.rejection(FeatureMethods.FINISH_UPGRADE, FINISH)).contains("a response from server-2");
         assertUnused(leader);
     }
 
     @Test
-    void noticesADowngradeRightBeforeTheFirstUse() {
+    void versionSurvivesTheLossOfTheLeader() {
         TestServer leader = start(NEW, NEW, NEW);
-        assertThat(leader.call(READ, REQUEST)).isTrue();
-        run(2, OLD);
-        assertThat(leader.start(PUT, REQUEST).error()).endsWith("requires an upgrade of server-2");
-        assertUnused(leader);
-    }
+        finishUpgrade(servers.get(2));
 
-    @Test
-    void usedFeatureSurvivesTheLossOfTheLeader() {
-        TestServer leader = start(NEW, NEW, NEW);
-        assertThat(servers.get(2).call(PUT, REQUEST)).isTrue();
         leader.close();
         cluster.timers.advance(TestCluster.ELECTION);
-        assertThat(features(servers.get(2))).containsExactly("widgets");
-        assertThat(servers.get(2).call(PUT, Widgets.put("other"))).isTrue();
-        assertThat(Widgets.count(servers.get(2).node.consensus().snapshot())).isEqualTo(2);
+
+        assertThat(finishUpgrade(servers.get(2))).isFalse();
+        assertThat(servers.get(2).call(PUT, REQUEST)).isTrue();
+        assertThat(Widgets.count(servers.get(2).node.consensus().snapshot())).isOne();
     }
 
     @Test
-    void admitsAServerOnlyOnceItSupportsTheUsedFeatures() {
-        TestServer leader = start(NEWEST, NEWEST, NEWEST);
-        leader.call(PUT, REQUEST);
+    void admitsAServerOnlyOnceItSupportsTheVersion() {
+        TestServer leader = start(NEW, NEW, NEW);
+        finishUpgrade(leader);
+
         join(OLD);
         leader.advance(Duration.ofMinutes(2));
+
         assertThat(leader.node.consensus().members()).map(Member::id).doesNotContain("3");
-        assertThat(health(leader, "3").missingFeatures()).containsExactly("widgets");
+        assertThat(health(leader, "3").missingFeatures()).isEqualTo(ADDED);
         assertThat(leader.call(OperatorMethods.AUTOPILOT_STATE, DCSpecificRequestCodec.ZERO)
                         .servers()
                         .get("3")
                         .missingFeatures())
-                .containsExactly("widgets");
+                .isEqualTo(ADDED);
 
         join(NEW);
+
         assertThat(leader.node.consensus().members()).map(Member::id).contains("3");
         assertThat(health(leader, "3").missingFeatures()).isNull();
-        assertThat(features(leader)).containsExactly("widgets");
     }
 
     @Test
-    void peerThatIsDowngradedAfterFirstUseIsUnhealthy() {
+    void peerThatIsDowngradedAfterTheRaiseIsUnhealthy() {
         TestServer leader = start(NEW, NEW, NEW);
-        leader.call(PUT, REQUEST);
+        finishUpgrade(leader);
         assertThat(health(leader, "2").healthy()).isTrue();
+
         run(2, OLD);
+
         assertThat(health(leader, "2").healthy()).isFalse();
-        assertThat(health(leader, "2").missingFeatures()).containsExactly("widgets");
+        assertThat(health(leader, "2").missingFeatures()).isEqualTo(ADDED);
     }
 }

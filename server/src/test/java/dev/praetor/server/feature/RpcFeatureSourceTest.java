@@ -20,8 +20,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class RpcFeatureSourceTest {
 
@@ -54,15 +52,8 @@ class RpcFeatureSourceTest {
         return outcome.getFirst();
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"method", "service"})
-    void releaseWithoutTheMethodSupportsNothing(String missing) {
-        RemoteException error = new RemoteException("rpc: can't find " + missing + " Praetor.SupportedFeatures");
-        assertThat(fetch("a", Reply.failed(error))).isEqualTo(new Outcome.Success<>(Set.of()));
-    }
-
     @Test
-    void otherErrorsAreNotAReport() {
+    void errorsAreNotAReport() {
         assertThat(fetch("a", Reply.failed(new RemoteException("rate limit exceeded"))))
                 .isInstanceOf(Outcome.Failure.class);
         assertThat(fetch("a", Reply.failed(CallFailedException.unconnected("connection refused", null))))

@@ -1,7 +1,7 @@
 package dev.praetor.server.feature;
 
 import dev.praetor.base.Bytes;
-import dev.praetor.model.feature.Feature;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.kv.DirEntryBuilder;
 import dev.praetor.model.kv.KVSRequest;
 import dev.praetor.model.kv.KVSRequestCodec;
@@ -10,14 +10,16 @@ import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.CommandType;
 import dev.praetor.state.kv.ApplyKeyCommand;
 import dev.praetor.state.kv.KeyTables;
+import java.util.List;
 
-/** A gated feature for tests. Its command stores a key. */
+/** A command of the newest cluster version, for tests. It stores a key. */
 final class Widgets {
 
-    static final Feature FEATURE = new Feature("widgets");
+    /** The version before the newest, which the previous release would have after a new one is added. */
+    static final ClusterVersion PREVIOUS = List.of(ClusterVersion.values()).get(ClusterVersion.NEWEST.number() - 1);
 
-    static final CommandType COMMAND =
-            CommandType.of("WIDGET", 100, FEATURE, KVSRequestCodec.INSTANCE, new ApplyKeyCommand(), "fsm.widget");
+    static final CommandType COMMAND = CommandType.of(
+            "WIDGET", 100, ClusterVersion.NEWEST, KVSRequestCodec.INSTANCE, new ApplyKeyCommand(), "fsm.widget");
 
     private Widgets() {}
 

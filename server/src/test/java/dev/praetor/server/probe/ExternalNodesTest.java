@@ -5,13 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.praetor.check.CheckResult;
 import dev.praetor.model.agentless.AgentlessSettings;
 import dev.praetor.model.catalog.HealthCheck;
-import dev.praetor.model.feature.Feature;
-import dev.praetor.server.ServerRelease;
 import dev.praetor.state.catalog.CatalogReads;
-import dev.praetor.state.feature.UsedFeatures;
 import java.time.Duration;
-import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -142,33 +137,12 @@ class ExternalNodesTest {
     }
 
     @Test
-    void continuesWithoutTheOldLeaderAndAllowsADowngrade() {
+    void continuesWithoutTheOldLeader() {
         probes.registerNode("db", true);
         probes.advance(2);
         probes.kill(0);
         probes.advance(8);
 
         assertThat(probes.observe()).containsOnlyKeys("db");
-        assertThat(UsedFeatures.contains(probes.state(), Feature.AGENTLESS)).isFalse();
-    }
-
-    @Test
-    void waitsUntilAllServersAreUpgraded() {
-        probes.leader().node.agentless().configure(AgentlessSettings.OFF);
-        restartWith(new ServerRelease(Set.of(), List.of()));
-        probes.leader().node.agentless().configure(ProbeCluster.settings(true, "127.0.0.1/32", 10));
-        probes.registerNode("db", true);
-        probes.advance(20);
-        assertThat(probes.calls).isEmpty();
-
-        restartWith(ServerRelease.CURRENT);
-        probes.advance(7);
-        assertThat(probes.check("db").status()).isEqualTo("passing");
-    }
-
-    private void restartWith(ServerRelease release) {
-        probes.kill(2);
-        probes.cluster.release = release;
-        probes.start(2);
     }
 }

@@ -39,6 +39,6 @@ final class Surveys {
     }
 
     StatusSurvey build() {
-        return new StatusSurvey(reports,  errors);
+        return new StatusSurvey(reports, errors);
     }
 }

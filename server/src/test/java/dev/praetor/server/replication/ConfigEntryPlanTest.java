@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.model.config.ConfigEntryRequest;
 import dev.praetor.model.config.entry.ConfigEntry;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.server.TestEntries;
 import dev.praetor.state.command.Command;
 import java.util.List;
@@ -14,7 +13,7 @@ import org.junit.jupiter.api.Test;
 final class ConfigEntryPlanTest {
 
     @Test
-    void aChangeThatNeedsTheNewChainRulesNamesThemAndHoldsUpNoOther() {
+    void aChangeThatOnlyTheNewChainRulesAcceptKeepsItsPlace() {
         ConfigEntry resolver = entry("service-resolver", "db", TestEntries.SUBSET_TO_PEER);
         ConfigEntry deny = entry("service-intentions", "db", "'Sources': [{'Name': 'web', 'Action': 'deny'}]");
 
@@ -22,7 +21,6 @@ final class ConfigEntryPlanTest {
 
         assertThat(commands)
                 .extracting(command -> ((ConfigEntryRequest) command.request()).entry())
-                .containsExactly(deny, resolver);
-        assertThat(commands).extracting(Command::feature).containsExactly(Feature.BASELINE, Feature.CHAIN_RULES);
+                .containsExactly(resolver, deny);
     }
 }

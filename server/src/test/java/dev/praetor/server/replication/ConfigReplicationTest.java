@@ -25,7 +25,6 @@ import dev.praetor.server.leader.LeaderObserver;
 import dev.praetor.server.settings.PrimarySettings;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.config.ListConfigEntries;
-import dev.praetor.state.feature.UsedFeatures;
 import dev.praetor.state.modules.MessageType;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -120,7 +119,6 @@ class ConfigReplicationTest {
         write(primary, service("web", "tcp"));
         replicator.start(secondary.node.consensus().leadership().term());
         secondary.advance(Duration.ofSeconds(1));
-        assertThat(UsedFeatures.names(secondary.node.consensus().snapshot())).isEmpty();
 
         primary.call(
                 ConfigMethods.APPLY_BATCH,

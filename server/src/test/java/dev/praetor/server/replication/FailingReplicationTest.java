@@ -13,6 +13,7 @@ import dev.praetor.model.acl.ACLRoleBuilder;
 import dev.praetor.model.acl.ACLRoleDeleteRequest;
 import dev.praetor.model.acl.ACLRoleSetRequest;
 import dev.praetor.model.acl.ACLToken;
+import dev.praetor.model.acl.ACLTokenBatchSetRequest;
 import dev.praetor.model.acl.ACLTokenBuilder;
 import dev.praetor.model.acl.ACLTokenDeleteRequest;
 import dev.praetor.model.acl.ACLTokenSetRequest;
@@ -34,7 +35,6 @@ import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.auth.AclSettings;
 import dev.praetor.protocol.auth.AclTtls;
 import dev.praetor.server.RunToCompletion;
-import dev.praetor.server.ServerRelease;
 import dev.praetor.server.TestCluster;
 import dev.praetor.server.TestFailures;
 import dev.praetor.server.TestServer;
@@ -50,7 +50,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -58,10 +57,11 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A secondary datacenter that cannot store some objects, because its store is full or one of its servers is old. */
+/** A secondary datacenter that cannot store some objects, because its store is full or its log rejects them. */
 class FailingReplicationTest {
     private static final String ROOT = "aaaaaaaa-0000-4000-8000-000000000001";
     private static final WriteRequest AS_ROOT = new WriteRequest(ROOT);
+    private static final String REJECTED = "rejected by the test";
     private static final String LARGE = "x".repeat(40_000);
     private static final String DENY = "'Sources': [{'Name': 'web', 'Action': 'deny'}]";
 
@@ -71,14 +71,11 @@ class FailingReplicationTest {
     private final TestServer secondary = cluster.start(0);
     private final ReplicationFailures kinds = new ReplicationFailures();
     private final List<LeaderTask> tasks = new ArrayList<>();
-    private final TestServer old;
     private int requests;
 
-    /** The third server runs an old release, so no gated feature can be used for the first time. */
     FailingReplicationTest() {
         cluster.start(1);
-        cluster.release = new ServerRelease(Set.of(), List.of());
-        old = cluster.start(2);
+        cluster.start(2);
         advance(3);
         PrimarySettings settings = new PrimarySettings("dc2", TestServer.DATACENTER, true, () -> ROOT, AclTtls.DEFAULT);
         ReplicationTools tools = new ReplicationTools(
@@ -167,10 +164,8 @@ class FailingReplicationTest {
         assertThat(state().table(AclTables.TOKENS).lastChange()).isLessThanOrEqualTo(index);
     }
 
-    private void upgrade() {
-        old.close();
-        cluster.release = ServerRelease.CURRENT;
-        cluster.start(2);
+    private void acceptAll() {
+        cluster.rejection = _ -> "";
     }
 
     private void assertRecovers() {
@@ -180,7 +175,7 @@ class FailingReplicationTest {
     }
 
     @Test
-    void aTokenThatNeedsAGatedFeatureHoldsUpNeitherOtherTokensNorItsOwnPermissions() {
+    void aRejectedTokenHoldsUpNoOther() {
         ACLPolicy policy = set(new ACLPolicyBuilder().name("app"));
         ACLToken revoked = set(new ACLTokenBuilder());
         ACLToken named = set(new ACLTokenBuilder().policies(List.of(new ACLLink(policy.id(), ""))));
@@ -189,11 +184,13 @@ class FailingReplicationTest {
                 .extracting(ACLToken::policies)
                 .isNotNull();
 
+        cluster.rejection = command -> command.request() instanceof ACLTokenBatchSetRequest batch
+                        && batch.tokens().stream()
+                                .anyMatch(token -> token.name().equals("ci"))
+                ? REJECTED
+                : "";
         set(ACLTokenBuilder.from(named).name("ci").policies(null));
-        assertKeepsFailing("acl-tokens", named.accessorId(), "token-names");
-        assertThat(replica(AclTables.TOKENS, named.accessorId()))
-                .extracting(ACLToken::policies)
-                .isNull();
+        assertKeepsFailing("acl-tokens", named.accessorId(), REJECTED);
 
         primary.call(AclMethods.TOKEN_DELETE, new ACLTokenDeleteRequest(revoked.accessorId(), "", AS_ROOT));
         ACLToken added = set(new ACLTokenBuilder());
@@ -201,7 +198,7 @@ class FailingReplicationTest {
         assertThat(replica(AclTables.TOKENS, revoked.accessorId())).isNull();
         assertThat(replica(AclTables.TOKENS, added.accessorId())).isNotNull();
 
-        upgrade();
+        acceptAll();
         assertRecovers();
         assertThat(replica(AclTables.TOKENS, named.accessorId()))
                 .extracting(ACLToken::name)
@@ -341,15 +338,19 @@ class FailingReplicationTest {
     }
 
     @Test
-    void aConfigEntryThatNeedsAGatedFeatureHoldsUpNoDeny() {
+    void aRejectedConfigEntryHoldsUpNoDeny() {
+        cluster.rejection = command -> command.request() instanceof ConfigEntryRequest write
+                        && write.entry().name().equals("api")
+                ? REJECTED
+                : "";
         write(entry("service-defaults", "api", "'MaxRequestHeadersKB': 90"));
-        assertKeepsFailing("config-entries", "service-defaults \"api\"", "proxy-options");
+        assertKeepsFailing("config-entries", "service-defaults \"api\"", REJECTED);
 
         IntStream.range(0, 70).forEach(number -> write(entry("service-intentions", "db" + number, DENY)));
         advance(1);
         assertThat(FindEntries.ofKind(state(), "service-intentions")).hasSize(70);
 
-        upgrade();
+        acceptAll();
         assertRecovers();
         assertThat(replica("service-defaults", "api")).isNotNull();
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.praetor.base.Bytes;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.kv.DirEntryBuilder;
 import dev.praetor.model.kv.IndexedDirEntries;
 import dev.praetor.model.kv.KVSRequest;
@@ -26,7 +27,8 @@ class LeaderCallsTest {
 
     @Test
     void electionReroutesReadsFromAFrozenLeaderButNotWrites() {
-        try (TestCluster cluster = new TestCluster(3)) {
+        // Later versions repeat the write.
+        try (TestCluster cluster = new TestCluster(3, ClusterVersion.V1.names())) {
             TestServer leader = cluster.start(0);
             List<TestServer> followers = List.of(cluster.start(1), cluster.start(2));
             leader.advance(Duration.ofSeconds(5));

@@ -120,8 +120,7 @@ class LocalSnapshotsTest {
                 state -> new StoredObjects(
                                 new StoredObjects.Host(ConnectSettings.DEFAULT, true), ProxySettingsValidator.NONE)
                         .check(state)
-                        .summary(),
-                Reply::done);
+                        .summary());
         return new RoutedSnapshots(
                 new Placement("dc1", hold),
                 local,

@@ -15,7 +15,7 @@ import dev.praetor.model.acl.ACLTokenBatchDeleteRequest;
 import dev.praetor.model.acl.ACLTokenBatchDeleteRequestCodec;
 import dev.praetor.model.acl.ACLTokenBatchSetRequestCodec;
 import dev.praetor.model.acl.ACLTokenBootstrapRequestCodec;
-import dev.praetor.model.feature.Feature;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.state.command.CommandType;
 import dev.praetor.state.schema.StateModule;
 import dev.praetor.state.schema.TableDescriptor;
@@ -29,7 +29,7 @@ public final class AclStateModule {
     public static final CommandType ACL_BOOTSTRAP = CommandType.of(
             "ACL_BOOTSTRAP",
             11,
-            Feature.BASELINE,
+            ClusterVersion.BASELINE,
             ACLTokenBootstrapRequestCodec.INSTANCE,
             new ApplyBootstrap(),
             "fsm.acl.token",
@@ -39,7 +39,7 @@ public final class AclStateModule {
     public static final CommandType ACL_TOKEN_SET = CommandType.of(
             "ACL_TOKEN_SET",
             17,
-            Feature.BASELINE,
+            ClusterVersion.BASELINE,
             ACLTokenBatchSetRequestCodec.INSTANCE,
             new ApplyTokens(),
             "fsm.acl.token",
@@ -49,7 +49,7 @@ public final class AclStateModule {
     public static final CommandType ACL_TOKEN_DELETE = CommandType.of(
             "ACL_TOKEN_DELETE",
             18,
-            Feature.BASELINE,
+            ClusterVersion.BASELINE,
             ACLTokenBatchDeleteRequestCodec.INSTANCE,
             new Removal<>(AclTables.TOKENS, ACLTokenBatchDeleteRequest::tokenIds),
             "fsm.acl.token",
@@ -58,7 +58,7 @@ public final class AclStateModule {
     public static final CommandType ACL_POLICY_SET = CommandType.of(
             "ACL_POLICY_SET",
             19,
-            Feature.BASELINE,
+            ClusterVersion.BASELINE,
             ACLPolicyBatchSetRequestCodec.INSTANCE,
             new ApplyPolicies(),
             "fsm.acl.policy",
@@ -67,7 +67,7 @@ public final class AclStateModule {
     public static final CommandType ACL_POLICY_DELETE = CommandType.of(
             "ACL_POLICY_DELETE",
             20,
-            Feature.BASELINE,
+            ClusterVersion.BASELINE,
             ACLPolicyBatchDeleteRequestCodec.INSTANCE,
             new Removal<>(AclTables.POLICIES, ACLPolicyBatchDeleteRequest::policyIds),
             "fsm.acl.policy",
@@ -76,7 +76,7 @@ public final class AclStateModule {
     public static final CommandType ACL_ROLE_SET = CommandType.of(
             "ACL_ROLE_SET",
             23,
-            Feature.BASELINE,
+            ClusterVersion.BASELINE,
             ACLRoleBatchSetRequestCodec.INSTANCE,
             new ApplyRoles(),
             "fsm.acl.role",
@@ -85,7 +85,7 @@ public final class AclStateModule {
     public static final CommandType ACL_ROLE_DELETE = CommandType.of(
             "ACL_ROLE_DELETE",
             24,
-            Feature.BASELINE,
+            ClusterVersion.BASELINE,
             ACLRoleBatchDeleteRequestCodec.INSTANCE,
             new Removal<>(AclTables.ROLES, ACLRoleBatchDeleteRequest::roleIds),
             "fsm.acl.role",
@@ -94,7 +94,7 @@ public final class AclStateModule {
     public static final CommandType ACL_BINDING_RULE_SET = CommandType.of(
             "ACL_BINDING_RULE_SET",
             25,
-            Feature.BASELINE,
+            ClusterVersion.BASELINE,
             ACLBindingRuleBatchSetRequestCodec.INSTANCE,
             new ApplyBindingRules(),
             "fsm.acl.bindingrule",
@@ -103,7 +103,7 @@ public final class AclStateModule {
     public static final CommandType ACL_BINDING_RULE_DELETE = CommandType.of(
             "ACL_BINDING_RULE_DELETE",
             26,
-            Feature.BASELINE,
+            ClusterVersion.BASELINE,
             ACLBindingRuleBatchDeleteRequestCodec.INSTANCE,
             new Removal<>(AclTables.BINDING_RULES, ACLBindingRuleBatchDeleteRequest::bindingRuleIds),
             "fsm.acl.bindingrule",
@@ -112,7 +112,7 @@ public final class AclStateModule {
     public static final CommandType ACL_AUTH_METHOD_SET = CommandType.of(
             "ACL_AUTH_METHOD_SET",
             27,
-            Feature.BASELINE,
+            ClusterVersion.BASELINE,
             ACLAuthMethodBatchSetRequestCodec.INSTANCE,
             new ApplyAuthMethods(),
             "fsm.acl.authmethod",
@@ -121,7 +121,7 @@ public final class AclStateModule {
     public static final CommandType ACL_AUTH_METHOD_DELETE = CommandType.of(
             "ACL_AUTH_METHOD_DELETE",
             28,
-            Feature.BASELINE,
+            ClusterVersion.BASELINE,
             ACLAuthMethodBatchDeleteRequestCodec.INSTANCE,
             new RemoveAuthMethods(),
             "fsm.acl.authmethod",

@@ -10,7 +10,7 @@ import dev.praetor.model.acl.ACLRole;
 import dev.praetor.model.acl.ACLRoleCodec;
 import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.acl.ACLTokenCodec;
-import dev.praetor.model.feature.Feature;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.state.table.Index;
 import dev.praetor.state.table.KeyBuilder;
 import dev.praetor.state.table.RowCodec;
@@ -24,7 +24,7 @@ public final class AclTables {
     public static final Table<ACLToken> TOKENS = new Table<>(
             14,
             "acl-tokens",
-            Feature.BASELINE,
+            ClusterVersion.BASELINE,
             RowCodec.of(ACLTokenCodec.INSTANCE),
             token -> key(token.accessorId()),
             token -> token.raftIndex().modifyIndex());
@@ -43,7 +43,7 @@ public final class AclTables {
     public static final Table<ACLPolicy> POLICIES = new Table<>(
             15,
             "acl-policies",
-            Feature.BASELINE,
+            ClusterVersion.BASELINE,
             RowCodec.of(ACLPolicyCodec.INSTANCE),
             policy -> key(policy.id()),
             policy -> policy.raftIndex().modifyIndex());
@@ -53,7 +53,7 @@ public final class AclTables {
     public static final Table<ACLRole> ROLES = new Table<>(
             16,
             "acl-roles",
-            Feature.BASELINE,
+            ClusterVersion.BASELINE,
             RowCodec.of(ACLRoleCodec.INSTANCE),
             role -> key(role.id()),
             role -> role.raftIndex().modifyIndex());
@@ -63,7 +63,7 @@ public final class AclTables {
     public static final Table<ACLBindingRule> BINDING_RULES = new Table<>(
             17,
             "acl-binding-rules",
-            Feature.BASELINE,
+            ClusterVersion.BASELINE,
             RowCodec.of(ACLBindingRuleCodec.INSTANCE),
             rule -> key(rule.id()),
             rule -> rule.raftIndex().modifyIndex());
@@ -71,7 +71,7 @@ public final class AclTables {
     public static final Table<ACLAuthMethod> AUTH_METHODS = new Table<>(
             18,
             "acl-auth-methods",
-            Feature.BASELINE,
+            ClusterVersion.BASELINE,
             RowCodec.of(ACLAuthMethodCodec.INSTANCE),
             method -> key(method.name()),
             method -> method.raftIndex().modifyIndex());

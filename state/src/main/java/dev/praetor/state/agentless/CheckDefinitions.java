@@ -31,11 +31,6 @@ public final class CheckDefinitions {
         return ENTRIES.existsIn(state);
     }
 
-    /** Returns whether there are definitions that servers may run. Restored ones wait until the feature is in use. */
-    public static boolean areActive(StateReader state) {
-        return existIn(state) && UsedFeatures.contains(state, Feature.AGENTLESS);
-    }
-
     public static @Nullable StoredDefinition get(StateReader state, String checkId) {
         return parse(SystemMetadata.get(state, key(checkId)));
     }

@@ -5,7 +5,7 @@ import dev.praetor.model.backup.BackupReportRequest;
 import dev.praetor.model.backup.BackupReportRequestCodec;
 import dev.praetor.model.backup.SharedSchedule;
 import dev.praetor.model.backup.SharedScheduleCodec;
-import dev.praetor.model.feature.Feature;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.state.command.CommandRejectedException;
 import dev.praetor.state.command.CommandType;
 import dev.praetor.state.schema.StateModule;
@@ -20,7 +20,7 @@ public final class BackupStateModule {
     public static final CommandType REPORT_BACKUPS = CommandType.of(
             "REPORT_BACKUPS",
             115,
-            Feature.BACKUP,
+            ClusterVersion.V1,
             BackupReportRequestCodec.INSTANCE,
             BackupStateModule::apply,
             "fsm.backup");
@@ -29,7 +29,7 @@ public final class BackupStateModule {
     public static final CommandType SHARE_BACKUP_SCHEDULE = CommandType.of(
             "SHARE_BACKUP_SCHEDULE",
             118,
-            Feature.BACKUP_SCHEDULE,
+            ClusterVersion.V1,
             SharedScheduleCodec.INSTANCE,
             BackupStateModule::share,
             "fsm.backup");

@@ -5,7 +5,7 @@ import dev.praetor.model.backup.BackupReport;
 import dev.praetor.model.backup.BackupReportCodec;
 import dev.praetor.model.backup.SharedSchedule;
 import dev.praetor.model.backup.SharedScheduleCodec;
-import dev.praetor.model.feature.Feature;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.state.kv.KeyReads;
 import dev.praetor.state.table.KeyBuilder;
 import dev.praetor.state.table.RowCodec;
@@ -24,7 +24,7 @@ public final class BackupTable {
     public static final Table<BackupReport> REPORTS = new Table<>(
             28,
             "backup-reports",
-            Feature.BACKUP,
+            ClusterVersion.V1,
             RowCodec.of(BackupReportCodec.INSTANCE),
             report -> key(report.lockKey()),
             _ -> 0);
@@ -34,7 +34,7 @@ public final class BackupTable {
     public static final Table<SharedSchedule> SHARED = new Table<>(
             37,
             "backup-schedule",
-            Feature.BACKUP_SCHEDULE,
+            ClusterVersion.V1,
             RowCodec.of(SharedScheduleCodec.INSTANCE),
             _ -> SHARED_KEY,
             _ -> 0);

@@ -8,7 +8,7 @@ import dev.praetor.model.candidate.CandidateTransition;
 import dev.praetor.model.candidate.CandidateTransitionCodec;
 import dev.praetor.model.candidate.StoredCandidate;
 import dev.praetor.model.candidate.StoredCandidateCodec;
-import dev.praetor.model.feature.Feature;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.state.command.CommandType;
 import dev.praetor.state.kv.Candidates;
 import dev.praetor.state.report.ReportStateModule;
@@ -27,7 +27,7 @@ public final class CandidateStateModule {
     public static final CommandType START = CommandType.of(
             "START_CANDIDATE",
             103,
-            Feature.CANARIES,
+            ClusterVersion.V3,
             StoredCandidateCodec.INSTANCE,
             CandidateStateModule::start,
             "fsm.candidate");
@@ -36,7 +36,7 @@ public final class CandidateStateModule {
     public static final CommandType UPDATE = CommandType.of(
             "UPDATE_CANDIDATE",
             104,
-            Feature.CANARIES,
+            ClusterVersion.V3,
             CandidateTransitionCodec.INSTANCE,
             CandidateStateModule::update,
             "fsm.candidate");

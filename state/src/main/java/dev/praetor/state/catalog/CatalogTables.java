@@ -7,7 +7,7 @@ import dev.praetor.model.catalog.Node;
 import dev.praetor.model.catalog.NodeAddressFilter;
 import dev.praetor.model.catalog.NodeCodec;
 import dev.praetor.model.catalog.NodeService;
-import dev.praetor.model.feature.Feature;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.state.table.Change;
 import dev.praetor.state.table.Index;
 import dev.praetor.state.table.Interest;
@@ -25,7 +25,7 @@ public final class CatalogTables {
     public static final Table<Node> NODES = new Table<>(
             4,
             "nodes",
-            Feature.BASELINE,
+            ClusterVersion.BASELINE,
             RowCodec.of(NodeCodec.INSTANCE),
             node -> nodeKey(node.node()),
             node -> node.raftIndex().modifyIndex());
@@ -43,7 +43,7 @@ public final class CatalogTables {
     public static final Table<ServiceInstance> SERVICES = new Table<>(
                     5,
                     "services",
-                    Feature.BASELINE,
+                    ClusterVersion.BASELINE,
                     ServiceInstance.CODEC,
                     instance -> serviceKey(instance.node(), instance.service().id()),
                     instance -> instance.service().raftIndex().modifyIndex())
@@ -73,7 +73,7 @@ public final class CatalogTables {
     public static final Table<HealthCheck> CHECKS = new Table<>(
             6,
             "checks",
-            Feature.BASELINE,
+            ClusterVersion.BASELINE,
             RowCodec.of(HealthCheckCodec.INSTANCE),
             check -> checkKey(check.node(), check.checkId()),
             check -> check.raftIndex().modifyIndex());
@@ -105,7 +105,7 @@ public final class CatalogTables {
     public static final Table<ServiceSummary> SERVICE_NAMES = new Table<>(
             7,
             "service_names",
-            Feature.BASELINE,
+            ClusterVersion.BASELINE,
             ServiceSummary.CODEC,
             summary -> summaryKey(summary.name()),
             summary -> 0);

@@ -5,7 +5,7 @@ import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.Node;
 import dev.praetor.model.catalog.NodeInfo;
 import dev.praetor.model.catalog.NodeService;
-import dev.praetor.model.feature.Feature;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.peering.ImportedService;
 import dev.praetor.model.peering.ImportedServiceCodec;
 import dev.praetor.state.Indexed;
@@ -37,7 +37,7 @@ public final class ImportedCatalog {
     public static final Table<ImportedService> SERVICES = new Table<ImportedService>(
                     32,
                     "imported-services",
-                    Feature.PEERING,
+                    ClusterVersion.V1,
                     RowCodec.of(ImportedServiceCodec.INSTANCE),
                     service -> key(service.peer(), service.name()),
                     ImportedService::modifyIndex)

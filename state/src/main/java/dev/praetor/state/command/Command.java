@@ -1,6 +1,5 @@
 package dev.praetor.state.command;
 
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.history.Author;
 import dev.praetor.model.request.Ticket;
 import org.jspecify.annotations.Nullable;
@@ -10,22 +9,13 @@ import org.jspecify.annotations.Nullable;
  * caller's token.
  *
  * @param type determines the request's record type
- * @param feature the feature that every server must support before this command is proposed. It differs from the
- *     type's feature if the request uses a newer field. It is not encoded, so handlers must not depend on it.
  * @param stamp the time and author; null in entries of earlier releases
  */
 public record Command(
-        CommandType type,
-        Record request,
-        Feature feature,
-        @Nullable Stamp stamp) {
-
-    public Command(CommandType type, Record request, Feature feature) {
-        this(type, request, feature, null);
-    }
+        CommandType type, Record request, @Nullable Stamp stamp) {
 
     public Command(CommandType type, Record request) {
-        this(type, request, type.feature());
+        this(type, request, null);
     }
 
     /** Returns a copy with an author. A command without one is attributed to the cluster. */
@@ -38,6 +28,6 @@ public record Command(
     }
 
     public Command stamped(Stamp newStamp) {
-        return new Command(type, request, feature, newStamp);
+        return new Command(type, request, newStamp);
     }
 }

@@ -1,5 +1,6 @@
 package dev.praetor.state.command;
 
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.feature.Feature;
 import dev.praetor.model.wire.Codec;
 import dev.praetor.state.table.Transaction;
@@ -17,34 +18,37 @@ public final class CommandType {
 
     private final String name;
     private final int number;
-    private final Feature feature;
+    private final ClusterVersion version;
     private final Codec<? extends Record> codec;
     private final CommandHandler<Record> handler;
     private final String metric;
     private final Function<Record, @Nullable String> operation;
     private final boolean ignorable;
+    private final @Nullable Feature loads;
 
     private CommandType(
             String name,
             int number,
-            Feature feature,
+            ClusterVersion version,
             Codec<? extends Record> codec,
             CommandHandler<Record> handler,
             String metric,
             Function<Record, @Nullable String> operation,
-            boolean ignorable) {
+            boolean ignorable,
+            @Nullable Feature loads) {
         if (number < 0 || number > MAX_NUMBER) {
             throw new IllegalArgumentException(
                     "command " + name + " has type number " + number + "; use 0 to " + MAX_NUMBER);
         }
         this.name = name;
         this.number = number;
-        this.feature = feature;
+        this.version = version;
         this.codec = codec;
         this.handler = handler;
         this.metric = metric;
         this.operation = operation;
         this.ignorable = ignorable;
+        this.loads = loads;
     }
 
     /**
@@ -52,12 +56,12 @@ public final class CommandType {
      *
      * @param name identifies the type in error messages
      * @param number the type byte in the log; Consul's number if Consul has the command
-     * @param feature the feature that every server must support before the command is proposed
+     * @param version the version that a cluster must have before the command is proposed
      * @param metric the name of the apply timer
      */
     public static <C extends Record> CommandType of(
-            String name, int number, Feature feature, Codec<C> codec, CommandHandler<C> handler, String metric) {
-        return of(name, number, feature, codec, handler, metric, _ -> null);
+            String name, int number, ClusterVersion version, Codec<C> codec, CommandHandler<C> handler, String metric) {
+        return of(name, number, version, codec, handler, metric, _ -> null);
     }
 
     /**
@@ -69,7 +73,7 @@ public final class CommandType {
     public static <C extends Record> CommandType of(
             String name,
             int number,
-            Feature feature,
+            ClusterVersion version,
             Codec<C> codec,
             CommandHandler<C> handler,
             String metric,
@@ -77,20 +81,31 @@ public final class CommandType {
         return new CommandType(
                 name,
                 number,
-                feature,
+                version,
                 codec,
                 (CommandHandler<Record>) handler,
                 metric,
                 (Function<Record, @Nullable String>) operation,
-                false);
+                false,
+                null);
     }
 
     /**
      * Returns this type with the flag that lets a server skip it if it does not know the type. Skipping makes replicas
-     * differ, so new commands use a gated feature instead.
+     * differ, so new commands need a cluster version instead.
      */
     public CommandType asIgnorable() {
-        return new CommandType(name, number, feature, codec, handler, metric, operation, true);
+        return new CommandType(name, number, version, codec, handler, metric, operation, true, loads);
+    }
+
+    /** Returns this type for a command that needs the restored records of a feature in their tables. */
+    public CommandType loading(Feature feature) {
+        return new CommandType(name, number, version, codec, handler, metric, operation, ignorable, feature);
+    }
+
+    /** Returns the feature whose restored records are loaded before this command, if any. */
+    public @Nullable Feature loads() {
+        return loads;
     }
 
     public String name() {
@@ -102,9 +117,9 @@ public final class CommandType {
         return number;
     }
 
-    /** Returns the feature that every server must support before this command is proposed. */
-    public Feature feature() {
-        return feature;
+    /** Returns the version that a cluster must have before this command is proposed. */
+    public ClusterVersion version() {
+        return version;
     }
 
     /** Returns whether a server that does not know this type may skip it. */

@@ -3,6 +3,7 @@ package dev.praetor.state.config;
 import dev.praetor.model.config.ConfigEntryRequest;
 import dev.praetor.model.config.ConfigEntryRequestCodec;
 import dev.praetor.model.config.batch.ConfigBatchRequestCodec;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.feature.Feature;
 import dev.praetor.state.command.CommandType;
 import dev.praetor.state.schema.StateModule;
@@ -17,7 +18,7 @@ public final class ConfigEntryStateModule {
     public static final CommandType CONFIG_ENTRY = CommandType.of(
             "CONFIG_ENTRY",
             22,
-            Feature.BASELINE,
+            ClusterVersion.BASELINE,
             ConfigEntryRequestCodec.INSTANCE,
             new ApplyConfigEntry(),
             "fsm.config_entry",
@@ -25,12 +26,13 @@ public final class ConfigEntryStateModule {
 
     /** Writes several config entries atomically; see {@link ApplyConfigBatch}. */
     public static final CommandType CONFIG_BATCH = CommandType.of(
-            "CONFIG_BATCH",
-            112,
-            Feature.MESH,
-            ConfigBatchRequestCodec.INSTANCE,
-            new ApplyConfigBatch(),
-            "fsm.config_batch");
+                    "CONFIG_BATCH",
+                    112,
+                    ClusterVersion.V1,
+                    ConfigBatchRequestCodec.INSTANCE,
+                    new ApplyConfigBatch(),
+                    "fsm.config_batch")
+            .loading(Feature.MESH);
 
     public static final StateModule MODULE = new StateModule(
             List.of(TableDescriptor.exported(ConfigTables.ENTRIES, RecordType.CONFIG_ENTRY)

@@ -3,7 +3,7 @@ package dev.praetor.state.config;
 import dev.praetor.model.config.ConfigEntrySnapshotFormat;
 import dev.praetor.model.config.EntryLookup;
 import dev.praetor.model.config.entry.ConfigEntry;
-import dev.praetor.model.feature.Feature;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.state.table.Change;
 import dev.praetor.state.table.Interest;
 import dev.praetor.state.table.KeyBuilder;
@@ -19,7 +19,7 @@ public final class ConfigTables {
     public static final Table<ConfigEntry> ENTRIES = new Table<ConfigEntry>(
                     21,
                     "config-entries",
-                    Feature.BASELINE,
+                    ClusterVersion.BASELINE,
                     RowCodec.of(ConfigEntrySnapshotFormat::write, ConfigEntrySnapshotFormat::read),
                     entry -> key(Scope.LOCAL, entry.kind(), entry.name()),
                     entry -> entry.raftIndex().modifyIndex())

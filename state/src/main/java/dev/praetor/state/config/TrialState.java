@@ -23,17 +23,12 @@ public final class TrialState {
         this.transaction = new Transaction(base.tables());
     }
 
-    /** Returns a copy that uses {@link Feature#CHAIN_RULES}, as the leader does when a write needs it. */
+    /** Returns a copy that uses {@link Feature#CHAIN_RULES}, as every write of this release does. */
     public static TrialState of(StateSnapshot base) {
         TrialState trial = new TrialState(base);
         trial.begin();
         SystemStateModule.SYSTEM_METADATA.apply(UsedFeatures.firstUse(Feature.CHAIN_RULES), trial.transaction);
         return trial;
-    }
-
-    /** Returns a copy that uses only the features that the cluster has used so far. */
-    public static TrialState withUsedFeatures(StateSnapshot base) {
-        return new TrialState(base);
     }
 
     /** Applies a config entry command, and returns its error or an empty string. */

@@ -7,7 +7,7 @@ import dev.praetor.model.connect.CAConsulProviderStateCodec;
 import dev.praetor.model.connect.CARequest;
 import dev.praetor.model.connect.CARoot;
 import dev.praetor.model.connect.CARootCodec;
-import dev.praetor.model.feature.Feature;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.state.table.KeyBuilder;
 import dev.praetor.state.table.RowCodec;
@@ -24,7 +24,7 @@ public final class CaTables {
     public static final Table<CARoot> ROOTS = new Table<>(
             25,
             "connect-ca-roots",
-            Feature.MESH,
+            ClusterVersion.V1,
             RowCodec.of(CARootCodec.INSTANCE),
             root -> key(root.id()),
             root -> root.raftIndex().modifyIndex());
@@ -32,7 +32,7 @@ public final class CaTables {
     public static final Table<CAConfiguration> CONFIG = new Table<>(
             26,
             "connect-ca-config",
-            Feature.MESH,
+            ClusterVersion.V1,
             RowCodec.of(CAConfigurationCodec.INSTANCE),
             _ -> CONFIG_KEY,
             config -> config.raftIndex().modifyIndex());
@@ -41,7 +41,7 @@ public final class CaTables {
     public static final Table<CAConsulProviderState> PROVIDER_STATES = new Table<>(
             27,
             "connect-ca-builtin",
-            Feature.MESH,
+            ClusterVersion.V1,
             RowCodec.of(CAConsulProviderStateCodec.INSTANCE),
             state -> key(state.id()),
             state -> state.raftIndex().modifyIndex());

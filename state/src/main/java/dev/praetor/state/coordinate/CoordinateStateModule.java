@@ -1,7 +1,7 @@
 package dev.praetor.state.coordinate;
 
 import dev.praetor.model.coordinate.CoordinateBatchCodec;
-import dev.praetor.model.feature.Feature;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.state.command.CommandType;
 import dev.praetor.state.schema.StateModule;
 import dev.praetor.state.schema.TableDescriptor;
@@ -14,7 +14,7 @@ public final class CoordinateStateModule {
     public static final CommandType COORDINATES = CommandType.of(
             "COORDINATES",
             6,
-            Feature.BASELINE,
+            ClusterVersion.BASELINE,
             CoordinateBatchCodec.INSTANCE,
             new ApplyCoordinateBatch(),
             "fsm.coordinate.batch-update");

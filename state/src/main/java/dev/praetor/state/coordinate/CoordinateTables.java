@@ -2,7 +2,7 @@ package dev.praetor.state.coordinate;
 
 import dev.praetor.model.catalog.Coordinate;
 import dev.praetor.model.catalog.CoordinateCodec;
-import dev.praetor.model.feature.Feature;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.state.heartbeat.HeartbeatStateModule;
 import dev.praetor.state.table.KeyBuilder;
 import dev.praetor.state.table.Names;
@@ -18,7 +18,7 @@ public final class CoordinateTables {
     public static final Table<Coordinate> COORDINATES = new Table<>(
             11,
             "coordinates",
-            Feature.BASELINE,
+            ClusterVersion.BASELINE,
             RowCodec.of(CoordinateCodec.INSTANCE),
             CoordinateTables::key,
             coordinate -> 0);

@@ -1,6 +1,7 @@
 package dev.praetor.state.feature;
 
 import dev.praetor.base.Bytes;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.feature.Feature;
 import dev.praetor.model.operator.SystemMetadataEntry;
 import dev.praetor.model.operator.SystemMetadataRequest;
@@ -18,10 +19,11 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The gated features that a cluster has used. Each is a system metadata entry, which every release can store.
+ * The stored form of the {@link ClusterVersion}. Each of its names is a system metadata entry, which every release can
+ * store.
  *
  * <p>The entries describe this cluster's Raft log and servers, not its data. User snapshots therefore omit them, and a
- * restore keeps the current ones. An entry imported from another cluster would open the gate although older servers
+ * restore keeps the current ones. An entry imported from another cluster would raise the version although older servers
  * are present, and a lost entry would admit a server that cannot read the log.
  */
 public final class UsedFeatures {
@@ -34,6 +36,11 @@ public final class UsedFeatures {
         return SystemMetadata.get(state, PREFIX + feature.name()) != null;
     }
 
+    /** Reads every entry, so callers on a hot path should remember the result. The version never falls. */
+    public static ClusterVersion version(StateReader state) {
+        return ClusterVersion.of(names(state));
+    }
+
     public static NavigableSet<String> names(StateReader state) {
         NavigableSet<String> names = new TreeSet<>();
         for (SystemMetadataEntry entry : SystemMetadata.withPrefix(state, PREFIX)) {
@@ -42,7 +49,7 @@ public final class UsedFeatures {
         return names;
     }
 
-    /** Returns the request that records the first use of a feature. */
+    /** Returns the request that stores a feature's name. */
     public static SystemMetadataRequest firstUse(Feature feature) {
         return request(SystemMetadataRequest.UPSERT, feature.name());
     }

@@ -1,4 +1,4 @@
-/** The record of which gated features a cluster has used. */
+/** The stored form of the cluster version. */
 @NullMarked
 package dev.praetor.state.feature;
 

@@ -1,6 +1,6 @@
 package dev.praetor.state.federation;
 
-import dev.praetor.model.feature.Feature;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.federation.FederationStateRequest;
 import dev.praetor.model.federation.FederationStateRequestCodec;
 import dev.praetor.state.command.CommandType;
@@ -19,7 +19,7 @@ public final class FederationStateModule {
     public static final CommandType FEDERATION_STATE = CommandType.of(
                     "FEDERATION_STATE",
                     30,
-                    Feature.BASELINE,
+                    ClusterVersion.BASELINE,
                     FederationStateRequestCodec.INSTANCE,
                     new ApplyFederationState(),
                     "fsm.federation_state",

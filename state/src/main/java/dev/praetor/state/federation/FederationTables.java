@@ -1,6 +1,6 @@
 package dev.praetor.state.federation;
 
-import dev.praetor.model.feature.Feature;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.federation.FederationState;
 import dev.praetor.model.federation.FederationStateCodec;
 import dev.praetor.model.federation.FederationStateRequest;
@@ -18,7 +18,7 @@ public final class FederationTables {
     public static final Table<FederationState> STATES = new Table<>(
             20,
             "federation-states",
-            Feature.BASELINE,
+            ClusterVersion.BASELINE,
             RowCodec.of(FederationTables::write, FederationTables::read),
             state -> key(state.datacenter()),
             state -> state.raftIndex().modifyIndex());

@@ -3,7 +3,7 @@ package dev.praetor.state.heartbeat;
 import static dev.praetor.base.Lists.orEmpty;
 
 import dev.praetor.base.go.GoAddress;
-import dev.praetor.model.feature.Feature;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.heartbeat.HeartbeatAgent;
 import dev.praetor.model.heartbeat.HeartbeatAgentCodec;
 import dev.praetor.model.heartbeat.HeartbeatAgentsUpdate;
@@ -30,7 +30,7 @@ public final class HeartbeatStateModule {
     public static final Table<HeartbeatAgent> AGENTS = new Table<>(
             43,
             "heartbeat-agents",
-            Feature.HEARTBEATS,
+            ClusterVersion.V1,
             RowCodec.of(HeartbeatAgentCodec.INSTANCE),
             agent -> key(agent.name()),
             HeartbeatAgent::modifyIndex);
@@ -39,7 +39,7 @@ public final class HeartbeatStateModule {
     public static final CommandType UPDATE = CommandType.of(
             "UPDATE_HEARTBEAT_AGENTS",
             108,
-            Feature.HEARTBEATS,
+            ClusterVersion.V1,
             HeartbeatAgentsUpdateCodec.INSTANCE,
             HeartbeatStateModule::update,
             "fsm.heartbeat_agents");

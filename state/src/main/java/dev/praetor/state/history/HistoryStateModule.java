@@ -1,6 +1,6 @@
 package dev.praetor.state.history;
 
-import dev.praetor.model.feature.Feature;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.history.EraseRequest;
 import dev.praetor.model.history.EraseRequestCodec;
 import dev.praetor.model.operator.SystemMetadataEntry;
@@ -23,7 +23,7 @@ public final class HistoryStateModule {
     public static final CommandType ERASE_HISTORY = CommandType.of(
             "ERASE_HISTORY",
             119,
-            Feature.HISTORY,
+            ClusterVersion.V1,
             EraseRequestCodec.INSTANCE,
             HistoryStateModule::erase,
             "fsm.erase_history");

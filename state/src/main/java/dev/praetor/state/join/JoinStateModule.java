@@ -1,6 +1,6 @@
 package dev.praetor.state.join;
 
-import dev.praetor.model.feature.Feature;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.join.CaRotationCommandCodec;
 import dev.praetor.model.join.EnrollmentCommandCodec;
 import dev.praetor.model.join.JoinTokenCommandCodec;
@@ -13,16 +13,26 @@ import java.util.List;
 public final class JoinStateModule {
 
     public static final CommandType JOIN_TOKEN = CommandType.of(
-            "JOIN_TOKEN", 113, Feature.JOIN, JoinTokenCommandCodec.INSTANCE, new ApplyJoinToken(), "fsm.join_token");
+            "JOIN_TOKEN",
+            113,
+            ClusterVersion.V1,
+            JoinTokenCommandCodec.INSTANCE,
+            new ApplyJoinToken(),
+            "fsm.join_token");
 
     /** Returns the secret of the node's ACL token for a join or a token replacement. */
     public static final CommandType ENROLLMENT = CommandType.of(
-            "ENROLLMENT", 114, Feature.JOIN, EnrollmentCommandCodec.INSTANCE, new ApplyEnrollment(), "fsm.enrollment");
+            "ENROLLMENT",
+            114,
+            ClusterVersion.V1,
+            EnrollmentCommandCodec.INSTANCE,
+            new ApplyEnrollment(),
+            "fsm.enrollment");
 
     public static final CommandType CA_ROTATION = CommandType.of(
             "CA_ROTATION",
             123,
-            Feature.CA_ROTATION,
+            ClusterVersion.V1,
             CaRotationCommandCodec.INSTANCE,
             new ApplyCaRotation(),
             "fsm.ca_rotation");

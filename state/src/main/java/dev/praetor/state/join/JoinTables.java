@@ -1,7 +1,7 @@
 package dev.praetor.state.join;
 
 import dev.praetor.model.acl.ACLToken;
-import dev.praetor.model.feature.Feature;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.join.ClusterAuthority;
 import dev.praetor.model.join.ClusterAuthorityCodec;
 import dev.praetor.model.join.EnrolledNode;
@@ -24,7 +24,7 @@ public final class JoinTables {
     public static final Table<ClusterAuthority> AUTHORITY = new Table<>(
             29,
             "cluster-ca",
-            Feature.JOIN,
+            ClusterVersion.V1,
             RowCodec.of(ClusterAuthorityCodec.INSTANCE),
             _ -> AUTHORITY_KEY,
             ClusterAuthority::modifyIndex);
@@ -32,7 +32,7 @@ public final class JoinTables {
     public static final Table<StoredJoinToken> TOKENS = new Table<>(
             30,
             "join-tokens",
-            Feature.JOIN,
+            ClusterVersion.V1,
             RowCodec.of(StoredJoinTokenCodec.INSTANCE),
             token -> tokenKey(token.id()),
             StoredJoinToken::modifyIndex);
@@ -40,7 +40,7 @@ public final class JoinTables {
     public static final Table<EnrolledNode> NODES = new Table<>(
             31,
             "enrolled-nodes",
-            Feature.JOIN,
+            ClusterVersion.V1,
             RowCodec.of(EnrolledNodeCodec.INSTANCE),
             node -> nodeKey(node.name()),
             EnrolledNode::modifyIndex);

@@ -1,6 +1,6 @@
 package dev.praetor.state.join;
 
-import dev.praetor.model.feature.Feature;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.join.CaRotation;
 import dev.praetor.model.join.CaRotationCodec;
 import dev.praetor.model.join.EnrolledNode;
@@ -19,7 +19,7 @@ public final class RotationTables {
     public static final Table<CaRotation> ROTATION = new Table<>(
             38,
             "cluster-ca-rotation",
-            Feature.CA_ROTATION,
+            ClusterVersion.V1,
             RowCodec.of(CaRotationCodec.INSTANCE),
             _ -> ROTATION_KEY,
             CaRotation::modifyIndex);
@@ -28,7 +28,7 @@ public final class RotationTables {
     public static final Table<EnrolledNode> CONFIRMED = new Table<>(
             39,
             "cluster-ca-confirmations",
-            Feature.CA_ROTATION,
+            ClusterVersion.V1,
             RowCodec.of(EnrolledNodeCodec.INSTANCE),
             node -> JoinTables.nodeKey(node.name()),
             EnrolledNode::modifyIndex);

@@ -1,6 +1,6 @@
 package dev.praetor.state.kept;
 
-import dev.praetor.model.feature.Feature;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.state.table.KeyBuilder;
 import dev.praetor.state.table.StateReader;
 import dev.praetor.state.table.Table;
@@ -10,7 +10,7 @@ import java.util.List;
 public final class KeptTables {
 
     public static final Table<KeptRecord> KEPT =
-            new Table<>(13, "kept", Feature.BASELINE, KeptRecord.CODEC, KeptTables::key, record -> 0);
+            new Table<>(13, "kept", ClusterVersion.BASELINE, KeptRecord.CODEC, KeptTables::key, record -> 0);
 
     private KeptTables() {}
 

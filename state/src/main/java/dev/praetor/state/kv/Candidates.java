@@ -6,7 +6,7 @@ import dev.praetor.model.candidate.Candidate;
 import dev.praetor.model.candidate.CandidateBuilder;
 import dev.praetor.model.candidate.StoredCandidate;
 import dev.praetor.model.candidate.StoredCandidateCodec;
-import dev.praetor.model.feature.Feature;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.state.system.Counter;
@@ -36,7 +36,7 @@ public final class Candidates {
     public static final Table<StoredCandidate> TABLE = new Table<>(
             47,
             "candidates",
-            Feature.CANARIES,
+            ClusterVersion.V3,
             RowCodec.of(StoredCandidateCodec.INSTANCE),
             row -> key(row.candidate().id()),
             row -> row.candidate().modifyIndex());

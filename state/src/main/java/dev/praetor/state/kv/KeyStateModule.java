@@ -1,6 +1,6 @@
 package dev.praetor.state.kv;
 
-import dev.praetor.model.feature.Feature;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.kv.KVSRequest;
 import dev.praetor.model.kv.KVSRequestCodec;
 import dev.praetor.state.command.CommandType;
@@ -17,7 +17,13 @@ public final class KeyStateModule {
      * otherwise nothing.
      */
     public static final CommandType KVS = CommandType.of(
-            "KVS", 2, Feature.BASELINE, KVSRequestCodec.INSTANCE, new ApplyKeyCommand(), "fsm.kvs", KVSRequest::op);
+            "KVS",
+            2,
+            ClusterVersion.BASELINE,
+            KVSRequestCodec.INSTANCE,
+            new ApplyKeyCommand(),
+            "fsm.kvs",
+            KVSRequest::op);
 
     public static final StateModule MODULE = new StateModule(
             List.of(

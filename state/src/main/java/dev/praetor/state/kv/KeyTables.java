@@ -1,7 +1,7 @@
 package dev.praetor.state.kv;
 
 import dev.praetor.base.Bytes;
-import dev.praetor.model.feature.Feature;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.kv.DirEntryCodec;
 import dev.praetor.model.request.RaftIndex;
@@ -20,7 +20,7 @@ public final class KeyTables {
     public static final Table<DirEntry> KEYS = new Table<DirEntry>(
                     0,
                     "kvs",
-                    Feature.BASELINE,
+                    ClusterVersion.BASELINE,
                     RowCodec.of(DirEntryCodec.INSTANCE),
                     entry -> rowKey(Scope.LOCAL, entry.key()),
                     entry -> entry.raftIndex().modifyIndex())
@@ -37,7 +37,7 @@ public final class KeyTables {
     public static final Table<Tombstone> TOMBSTONES = new Table<>(
             1,
             "tombstones",
-            Feature.BASELINE,
+            ClusterVersion.BASELINE,
             Tombstone.CODEC,
             tombstone -> rowKey(Scope.LOCAL, tombstone.key()),
             Tombstone::index);

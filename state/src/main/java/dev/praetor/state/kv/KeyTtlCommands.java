@@ -1,7 +1,7 @@
 package dev.praetor.state.kv;
 
 import dev.praetor.base.Bytes;
-import dev.praetor.model.feature.Feature;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.kv.ExpireKeys;
 import dev.praetor.model.kv.ExpireKeysCodec;
@@ -19,11 +19,16 @@ public final class KeyTtlCommands {
 
     /** Writes a key and its deadline. Returns false if the check-and-set failed, otherwise true. */
     public static final CommandType SET_EXPIRING_KEY = CommandType.of(
-            "SET_EXPIRING_KEY", 121, Feature.TTL, SetExpiringKeyCodec.INSTANCE, KeyTtlCommands::set, "fsm.kvs_ttl");
+            "SET_EXPIRING_KEY",
+            121,
+            ClusterVersion.V1,
+            SetExpiringKeyCodec.INSTANCE,
+            KeyTtlCommands::set,
+            "fsm.kvs_ttl");
 
     /** Deletes expired keys. Returns nothing. */
     public static final CommandType EXPIRE_KEYS = CommandType.of(
-            "EXPIRE_KEYS", 122, Feature.TTL, ExpireKeysCodec.INSTANCE, KeyTtlCommands::expire, "fsm.kvs_expire");
+            "EXPIRE_KEYS", 122, ClusterVersion.V1, ExpireKeysCodec.INSTANCE, KeyTtlCommands::expire, "fsm.kvs_expire");
 
     private KeyTtlCommands() {}
 

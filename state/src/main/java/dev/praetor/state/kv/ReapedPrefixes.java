@@ -1,7 +1,7 @@
 package dev.praetor.state.kv;
 
 import dev.praetor.base.Bytes;
-import dev.praetor.model.feature.Feature;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.state.table.Scope;
 import dev.praetor.state.table.StateReader;
@@ -24,7 +24,7 @@ import dev.praetor.state.tree.OrderedTree;
 final class ReapedPrefixes {
 
     static final Table<Tombstone> TABLE = new Table<>(
-            48, "reaped-prefixes", Feature.KEY_INDEXES, Tombstone.CODEC, row -> rowKey(row.key()), Tombstone::index);
+            48, "reaped-prefixes", ClusterVersion.V4, Tombstone.CODEC, row -> rowKey(row.key()), Tombstone::index);
 
     private static final int BYTES_AFTER_SLASH = 2;
 

@@ -9,7 +9,7 @@ import dev.praetor.model.agentless.PruneDefinitionsCodec;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.HealthCheckBuilder;
 import dev.praetor.model.catalog.RegisterRequestBuilder;
-import dev.praetor.model.feature.Feature;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.state.agentless.CheckDefinitions;
 import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.command.CommandType;
@@ -28,7 +28,7 @@ public final class AgentlessCommands {
     public static final CommandType REGISTER = CommandType.of(
             "AGENTLESS_REGISTER",
             101,
-            Feature.AGENTLESS,
+            ClusterVersion.V1,
             ClusterRegistrationCodec.INSTANCE,
             AgentlessCommands::register,
             "fsm.register");
@@ -37,7 +37,7 @@ public final class AgentlessCommands {
     public static final CommandType PRUNE = CommandType.of(
             "AGENTLESS_PRUNE",
             102,
-            Feature.AGENTLESS,
+            ClusterVersion.V1,
             PruneDefinitionsCodec.INSTANCE,
             AgentlessCommands::prune,
             "fsm.deregister");

@@ -1,7 +1,7 @@
 package dev.praetor.state.lifecycle;
 
 import dev.praetor.model.catalog.RegisterRequestCodec;
-import dev.praetor.model.feature.Feature;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.request.DeregisterRequestCodec;
 import dev.praetor.state.catalog.CatalogTables;
 import dev.praetor.state.command.CommandType;
@@ -14,13 +14,13 @@ public final class CatalogStateModule {
 
     /** Registers a node with a service and checks. Returns nothing. */
     public static final CommandType REGISTER = CommandType.of(
-            "REGISTER", 0, Feature.BASELINE, RegisterRequestCodec.INSTANCE, new ApplyRegister(), "fsm.register");
+            "REGISTER", 0, ClusterVersion.BASELINE, RegisterRequestCodec.INSTANCE, new ApplyRegister(), "fsm.register");
 
     /** Deregisters a service, check or node. Returns nothing. */
     public static final CommandType DEREGISTER = CommandType.of(
             "DEREGISTER",
             1,
-            Feature.BASELINE,
+            ClusterVersion.BASELINE,
             DeregisterRequestCodec.INSTANCE,
             new ApplyDeregister(),
             "fsm.deregister");

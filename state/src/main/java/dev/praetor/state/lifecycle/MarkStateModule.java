@@ -1,6 +1,6 @@
 package dev.praetor.state.lifecycle;
 
-import dev.praetor.model.feature.Feature;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.request.TombstoneRequest;
 import dev.praetor.model.request.TombstoneRequestCodec;
 import dev.praetor.state.command.CommandType;
@@ -16,7 +16,7 @@ public final class MarkStateModule {
     public static final CommandType TOMBSTONE = CommandType.of(
             "TOMBSTONE",
             5,
-            Feature.BASELINE,
+            ClusterVersion.BASELINE,
             TombstoneRequestCodec.INSTANCE,
             new ReapTombstones(),
             "fsm.tombstone",

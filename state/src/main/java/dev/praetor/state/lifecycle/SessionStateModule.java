@@ -1,6 +1,6 @@
 package dev.praetor.state.lifecycle;
 
-import dev.praetor.model.feature.Feature;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.session.SessionRequest;
 import dev.praetor.model.session.SessionRequestCodec;
 import dev.praetor.state.command.CommandType;
@@ -16,7 +16,7 @@ public final class SessionStateModule {
     public static final CommandType SESSION = CommandType.of(
             "SESSION",
             3,
-            Feature.BASELINE,
+            ClusterVersion.BASELINE,
             SessionRequestCodec.INSTANCE,
             new ApplySessionCommand(),
             "fsm.session",

@@ -1,6 +1,7 @@
 package dev.praetor.state.machine;
 
 import dev.praetor.base.task.DeepStack;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.feature.Feature;
 import dev.praetor.model.migration.ReplayRequest;
 import dev.praetor.model.replicas.Checkpoint;
@@ -194,11 +195,13 @@ public final class StateMachine {
 
     private Applied run(Command command) {
         try {
-            Feature feature = command.type().feature();
-            if (feature.isGated()) {
-                // If the command is rejected, the migration is rolled back with it.
+            // A rejected command of a later version leaves no writes, including the records that it loads.
+            if (command.type().version() != ClusterVersion.BASELINE) {
                 transaction.protect();
-                KeptRecordMigration.migrate(schema, feature, transaction);
+            }
+            Feature loaded = command.type().loads();
+            if (loaded != null) {
+                KeptRecordMigration.migrate(schema, loaded, transaction);
             }
             Object result = command.request() instanceof ReplayRequest replay
                     ? Replay.apply(replay, floor, schema, transaction)

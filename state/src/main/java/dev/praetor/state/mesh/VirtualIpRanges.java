@@ -20,8 +20,7 @@ import org.jspecify.annotations.Nullable;
  * not the default for its offset, and keeps it until it is released. The invariant is that no two rows have the same
  * address, however old and new ranges overlap. Every row still has an offset of its own, so Consul can restore it.
  *
- * <p>The ranges are cluster settings. Storing those is gated, so a server that ignores them never has to agree with one
- * that does not.
+ * <p>The ranges are cluster settings.
  */
 record VirtualIpRanges(StateReader state, VirtualIpRange ipv4, VirtualIpRange ipv6) {
 

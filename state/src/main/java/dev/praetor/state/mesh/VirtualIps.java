@@ -1,11 +1,10 @@
 package dev.praetor.state.mesh;
 
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.mesh.FreeVirtualIp;
 import dev.praetor.model.mesh.ServiceVirtualIp;
 import dev.praetor.model.mesh.VirtualIpOffsets;
 import dev.praetor.state.catalog.CatalogTables;
-import dev.praetor.state.feature.UsedFeatures;
+import dev.praetor.state.connect.CaTables;
 import dev.praetor.state.table.Interest;
 import dev.praetor.state.table.KeyBuilder;
 import dev.praetor.state.table.Names;
@@ -58,7 +57,9 @@ public final class VirtualIps {
                                         .rows(CatalogTables.SERVICES_BY_DESTINATION)
                                         .size()
                                 > 0
-                        || UsedFeatures.contains(state, Feature.MESH)
+                        || CaTables.config(state) != null
+                        || isEnabled(state)
+                        || highestOffset(state) > 0
                         || !TerminatingGateways.configured(state).isEmpty());
     }
 

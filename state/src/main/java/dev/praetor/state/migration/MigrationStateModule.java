@@ -1,6 +1,6 @@
 package dev.praetor.state.migration;
 
-import dev.praetor.model.feature.Feature;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.migration.MigrationRecord;
 import dev.praetor.model.migration.MigrationUpdate;
 import dev.praetor.model.migration.MigrationUpdateCodec;
@@ -24,13 +24,13 @@ public final class MigrationStateModule {
 
     /** No query blocks on this table, so its only row carries no index. */
     public static final Table<StoredMigration> TABLE = new Table<>(
-            40, "migration", Feature.MIGRATION, RowCodec.of(StoredMigrationCodec.INSTANCE), _ -> KEY, _ -> 0);
+            40, "migration", ClusterVersion.V1, RowCodec.of(StoredMigrationCodec.INSTANCE), _ -> KEY, _ -> 0);
 
     /** Returns {@code true}. */
     public static final CommandType MIGRATION = CommandType.of(
             "MIGRATION",
             125,
-            Feature.MIGRATION,
+            ClusterVersion.V1,
             MigrationUpdateCodec.INSTANCE,
             MigrationStateModule::apply,
             "fsm.migration");

@@ -1,6 +1,6 @@
 package dev.praetor.state.operator;
 
-import dev.praetor.model.feature.Feature;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.operator.AutopilotSetConfigRequestCodec;
 import dev.praetor.state.command.CommandType;
 import dev.praetor.state.schema.StateModule;
@@ -15,7 +15,7 @@ public final class AutopilotStateModule {
     public static final CommandType AUTOPILOT = CommandType.of(
             "AUTOPILOT",
             9,
-            Feature.BASELINE,
+            ClusterVersion.BASELINE,
             AutopilotSetConfigRequestCodec.INSTANCE,
             new ApplyAutopilot(),
             "fsm.autopilot");

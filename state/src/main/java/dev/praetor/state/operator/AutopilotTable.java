@@ -1,6 +1,6 @@
 package dev.praetor.state.operator;
 
-import dev.praetor.model.feature.Feature;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.operator.AutopilotConfig;
 import dev.praetor.model.operator.AutopilotConfigCodec;
 import dev.praetor.state.table.KeyBuilder;
@@ -17,7 +17,7 @@ public final class AutopilotTable {
     public static final Table<AutopilotConfig> AUTOPILOT = new Table<>(
             12,
             "autopilot-config",
-            Feature.BASELINE,
+            ClusterVersion.BASELINE,
             RowCodec.of(AutopilotConfigCodec.INSTANCE),
             config -> KEY,
             config -> config.raftIndex().modifyIndex());

@@ -1,5 +1,6 @@
 package dev.praetor.state.peering;
 
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.feature.Feature;
 import dev.praetor.model.peering.PeeringIdCodec;
 import dev.praetor.model.peering.PeeringSyncCodec;
@@ -44,10 +45,13 @@ public final class PeeringStateModule {
             List.of(
                     TableDescriptor.internal(ImportedCatalog.SERVICES),
                     TableDescriptor.exported(PeeringTables.PEERINGS, PeeringRecords.PEERINGS)
+                            .loadedWith(Feature.PEERING)
                             .withIndexRow(),
                     TableDescriptor.exported(PeeringTables.BUNDLES, PeeringRecords.BUNDLES)
+                            .loadedWith(Feature.PEERING)
                             .withIndexRow(),
-                    TableDescriptor.exported(PeeringTables.SECRETS, PeeringRecords.SECRETS),
+                    TableDescriptor.exported(PeeringTables.SECRETS, PeeringRecords.SECRETS)
+                            .loadedWith(Feature.PEERING),
                     TableDescriptor.internal(PeeringTables.CERTIFICATE)),
             List.of(WRITE, DELETE, TERMINATE, TRUST_BUNDLE, SECRETS, SYNC));
 
@@ -60,12 +64,13 @@ public final class PeeringStateModule {
             return handler.apply(command, transaction);
         };
         return CommandType.of(
-                name,
-                number,
-                Feature.PEERING,
-                codec,
-                afterAdoption,
-                "fsm.peering",
-                _ -> name.substring("PEERING_".length()).toLowerCase(Locale.ROOT));
+                        name,
+                        number,
+                        ClusterVersion.V1,
+                        codec,
+                        afterAdoption,
+                        "fsm.peering",
+                        _ -> name.substring("PEERING_".length()).toLowerCase(Locale.ROOT))
+                .loading(Feature.PEERING);
     }
 }

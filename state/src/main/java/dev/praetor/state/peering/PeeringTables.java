@@ -1,6 +1,6 @@
 package dev.praetor.state.peering;
 
-import dev.praetor.model.feature.Feature;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.peering.Peering;
 import dev.praetor.model.peering.PeeringCertificate;
 import dev.praetor.model.peering.PeeringCertificateCodec;
@@ -27,7 +27,7 @@ public final class PeeringTables {
     public static final Table<Peering> PEERINGS = new Table<>(
             33,
             "peering",
-            Feature.PEERING,
+            ClusterVersion.V1,
             RowCodec.of(PeeringCodec.INSTANCE),
             peering -> key(peering.name()),
             Peering::modifyIndex);
@@ -37,7 +37,7 @@ public final class PeeringTables {
     public static final Table<TrustBundle> BUNDLES = new Table<>(
             34,
             "peering-trust-bundles",
-            Feature.PEERING,
+            ClusterVersion.V1,
             RowCodec.of(TrustBundleCodec.INSTANCE),
             bundle -> key(bundle.peerName()),
             TrustBundle::modifyIndex);
@@ -45,7 +45,7 @@ public final class PeeringTables {
     public static final Table<PeeringSecrets> SECRETS = new Table<>(
             35,
             "peering-secrets",
-            Feature.PEERING,
+            ClusterVersion.V1,
             RowCodec.of(PeeringSecretsCodec.INSTANCE),
             secrets -> key(secrets.peeringId()),
             _ -> 0);
@@ -54,7 +54,7 @@ public final class PeeringTables {
     public static final Table<PeeringCertificate> CERTIFICATE = new Table<>(
             36,
             "peering-certificate",
-            Feature.PEERING,
+            ClusterVersion.V1,
             RowCodec.of(PeeringCertificateCodec.INSTANCE),
             _ -> Scope.LOCAL.prefix(),
             _ -> 0);

@@ -1,6 +1,6 @@
 package dev.praetor.state.query;
 
-import dev.praetor.model.feature.Feature;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.query.PreparedQueryRequest;
 import dev.praetor.model.query.PreparedQueryRequestCodec;
 import dev.praetor.state.command.CommandType;
@@ -16,7 +16,7 @@ public final class PreparedQueryStateModule {
     public static final CommandType PREPARED_QUERY = CommandType.of(
             "PREPARED_QUERY",
             7,
-            Feature.BASELINE,
+            ClusterVersion.BASELINE,
             PreparedQueryRequestCodec.INSTANCE,
             new ApplyPreparedQuery(),
             "fsm.prepared-query",

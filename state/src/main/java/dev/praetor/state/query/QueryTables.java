@@ -1,6 +1,6 @@
 package dev.praetor.state.query;
 
-import dev.praetor.model.feature.Feature;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.query.PreparedQuery;
 import dev.praetor.model.query.PreparedQueryCodec;
 import dev.praetor.state.table.Index;
@@ -16,7 +16,7 @@ public final class QueryTables {
     public static final Table<PreparedQuery> QUERIES = new Table<>(
             19,
             "prepared-queries",
-            Feature.BASELINE,
+            ClusterVersion.BASELINE,
             RowCodec.of(PreparedQueryCodec.INSTANCE),
             query -> key(query.id()),
             query -> query.raftIndex().modifyIndex());

@@ -1,6 +1,7 @@
 package dev.praetor.state.receipt;
 
 import dev.praetor.base.Bytes;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.feature.Feature;
 import dev.praetor.model.request.Ticket;
 import dev.praetor.model.wire.MsgpackReader;
@@ -44,7 +45,7 @@ public final class Receipts {
     public static final Table<Receipt> RECEIPTS = new Table<>(
             44,
             "receipts",
-            Feature.RECEIPTS,
+            ClusterVersion.V2,
             new ReceiptCodec(),
             row -> row.key().array(),
             Receipt::index);
@@ -53,7 +54,7 @@ public final class Receipts {
     private static final Index<Receipt> LARGE_RESULTS = RECEIPTS.index(Receipts::dueKey);
 
     private static final Table<Ledger> LEDGER = new Table<>(
-            45, "receipt-ledger", Feature.RECEIPTS, RowCodec.of(Ledger::write, Ledger::read), _ -> LEDGER_KEY, _ -> 0);
+            45, "receipt-ledger", ClusterVersion.V2, RowCodec.of(Ledger::write, Ledger::read), _ -> LEDGER_KEY, _ -> 0);
 
     /** A restore empties both tables, and its index floor then expires all earlier tickets. */
     public static final StateModule MODULE =

@@ -4,6 +4,7 @@ import dev.praetor.base.Bytes;
 import dev.praetor.model.candidate.Canary;
 import dev.praetor.model.candidate.Candidate;
 import dev.praetor.model.candidate.StoredCandidate;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.feature.Feature;
 import dev.praetor.model.report.ConfigReport;
 import dev.praetor.model.report.ReportHistory;
@@ -39,7 +40,7 @@ public final class ReportStateModule {
     public static final Table<StoredReport> REPORTS = new Table<>(
             46,
             "config-reports",
-            Feature.CONFIG_REPORTS,
+            ClusterVersion.V2,
             RowCodec.of(StoredReportCodec.INSTANCE),
             row -> key(row.report()),
             StoredReport::modifyIndex);
@@ -58,7 +59,7 @@ public final class ReportStateModule {
     public static final CommandType REPORT_CONFIG = CommandType.of(
             "REPORT_CONFIG",
             106,
-            Feature.CONFIG_REPORTS,
+            ClusterVersion.V2,
             ReportWriteCodec.INSTANCE,
             ReportStateModule::apply,
             "fsm.config_report");

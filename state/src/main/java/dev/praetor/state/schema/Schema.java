@@ -1,5 +1,6 @@
 package dev.praetor.state.schema;
 
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.feature.Feature;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.CommandType;
@@ -20,6 +21,7 @@ public final class Schema {
 
     private final List<StateModule> modules;
     private final List<TableDescriptor> descriptors;
+    private final List<TableDescriptor> baseline;
     private final Map<Feature, List<TableDescriptor>> descriptorsByFeature;
     private final List<Table<?>> tables;
     private final List<CommandType> commands;
@@ -33,9 +35,12 @@ public final class Schema {
                 .flatMap(module -> module.tables().stream())
                 .sorted(Comparator.comparingInt(descriptor -> descriptor.table().position()))
                 .toList();
+        baseline = descriptors.stream()
+                .filter(descriptor -> descriptor.table().version() == ClusterVersion.BASELINE)
+                .toList();
         descriptorsByFeature = descriptors.stream()
-                .collect(Collectors.groupingBy(
-                        descriptor -> descriptor.table().feature(), Collectors.toUnmodifiableList()));
+                .filter(descriptor -> descriptor.feature() != null)
+                .collect(Collectors.groupingBy(TableDescriptor::feature, Collectors.toUnmodifiableList()));
         tables = descriptors.stream().<Table<?>>map(TableDescriptor::table).toList();
         commands = modules.stream()
                 .flatMap(module -> module.commands().stream())
@@ -64,6 +69,9 @@ public final class Schema {
             throw new IllegalArgumentException("two tables are named " + table);
         }
         RecordFormat format = descriptor.records();
+        if (format != null && table.version() != ClusterVersion.BASELINE && descriptor.feature() == null) {
+            throw new IllegalArgumentException("table " + table + " has snapshot records, but no feature loads them");
+        }
         if (format != null && formats.put(format.type(), format) != null) {
             throw new IllegalArgumentException("table " + table + " uses snapshot record type " + format.type()
                     + ", which belongs to another table");
@@ -94,7 +102,12 @@ public final class Schema {
         return descriptors;
     }
 
-    /** Returns the descriptors of a feature's tables, in position order. */
+    /** Returns the descriptors of the tables that every release since 0.2.0 has, in position order. */
+    public List<TableDescriptor> baseline() {
+        return baseline;
+    }
+
+    /** Returns the descriptors of the tables that are loaded with a feature, in position order. */
     public List<TableDescriptor> descriptors(Feature feature) {
         return descriptorsByFeature.getOrDefault(feature, List.of());
     }
@@ -117,12 +130,9 @@ public final class Schema {
         return number >= 0 && number < commandsByNumber.length ? commandsByNumber[number] : null;
     }
 
-    /** Returns the gated features that the tables and commands belong to, sorted by name. */
-    public List<Feature> gatedFeatures() {
-        return Stream.concat(
-                        tables.stream().map(Table::feature), commands.stream().map(CommandType::feature))
-                .filter(Feature::isGated)
-                .distinct()
+    /** Returns the features that tables are loaded with, sorted by name. */
+    public List<Feature> loadedFeatures() {
+        return descriptorsByFeature.keySet().stream()
                 .sorted(Comparator.comparing(Feature::name))
                 .toList();
     }

@@ -1,5 +1,6 @@
 package dev.praetor.state.schema;
 
+import dev.praetor.model.feature.Feature;
 import dev.praetor.state.snapshot.format.RecordType;
 import dev.praetor.state.table.Table;
 import org.jspecify.annotations.Nullable;
@@ -11,13 +12,16 @@ import org.jspecify.annotations.Nullable;
  * @param hasIndexRow whether Consul's index table has a row with this table's name and last change
  * @param indexRows further rows of Consul's index table, if any
  * @param survivesRestore whether a user restore keeps the table as it is
+ * @param feature whose commands load the restored records, if the table is not in the baseline; see
+ *     {@code KeptRecordMigration}
  */
 public record TableDescriptor(
         Table<?> table,
         @Nullable RecordFormat records,
         boolean hasIndexRow,
         @Nullable IndexRows indexRows,
-        boolean survivesRestore) {
+        boolean survivesRestore,
+        @Nullable Feature feature) {
 
     /**
      * Describes a table whose row encoding is that of a Consul snapshot record. Records of this type that an earlier
@@ -29,7 +33,7 @@ public record TableDescriptor(
 
     /** Describes a table whose rows must be converted to and from snapshot records. */
     public static TableDescriptor exported(Table<?> table, RecordFormat records) {
-        return new TableDescriptor(table, records, false, null, false);
+        return new TableDescriptor(table, records, false, null, false, null);
     }
 
     /**
@@ -37,7 +41,7 @@ public record TableDescriptor(
      * table rebuild it.
      */
     public static TableDescriptor internal(Table<?> table) {
-        return new TableDescriptor(table, null, false, null, false);
+        return new TableDescriptor(table, null, false, null, false, null);
     }
 
     /**
@@ -45,14 +49,18 @@ public record TableDescriptor(
      * it.
      */
     public static TableDescriptor preserved(Table<?> table) {
-        return new TableDescriptor(table, null, false, null, true);
+        return new TableDescriptor(table, null, false, null, true, null);
     }
 
     public TableDescriptor withIndexRow() {
-        return new TableDescriptor(table, records, true, indexRows, survivesRestore);
+        return new TableDescriptor(table, records, true, indexRows, survivesRestore, feature);
     }
 
     public TableDescriptor withIndexRows(IndexRows rows) {
-        return new TableDescriptor(table, records, hasIndexRow, rows, survivesRestore);
+        return new TableDescriptor(table, records, hasIndexRow, rows, survivesRestore, feature);
+    }
+
+    public TableDescriptor loadedWith(Feature loader) {
+        return new TableDescriptor(table, records, hasIndexRow, indexRows, survivesRestore, loader);
     }
 }

@@ -1,6 +1,6 @@
 package dev.praetor.state.session;
 
-import dev.praetor.model.feature.Feature;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.session.Session;
 import dev.praetor.model.session.SessionCodec;
 import dev.praetor.state.table.Index;
@@ -15,7 +15,7 @@ public final class SessionTables {
     public static final Table<Session> SESSIONS = new Table<>(
             2,
             "sessions",
-            Feature.BASELINE,
+            ClusterVersion.BASELINE,
             RowCodec.of(SessionCodec.INSTANCE),
             session -> sessionKey(session.id()),
             session -> session.raftIndex().modifyIndex());
@@ -24,8 +24,8 @@ public final class SessionTables {
     public static final Index<Session> SESSIONS_BY_NODE = SESSIONS.index(
             session -> new KeyBuilder().name(session.node()).text(session.id()).build());
 
-    public static final Table<SessionCheck> SESSION_CHECKS =
-            new Table<>(3, "session_checks", Feature.BASELINE, SessionCheck.CODEC, SessionTables::checkKey, check -> 0);
+    public static final Table<SessionCheck> SESSION_CHECKS = new Table<>(
+            3, "session_checks", ClusterVersion.BASELINE, SessionCheck.CODEC, SessionTables::checkKey, check -> 0);
 
     private SessionTables() {}
 

@@ -1,6 +1,6 @@
 package dev.praetor.state.settings;
 
-import dev.praetor.model.feature.Feature;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.operator.SystemMetadataEntry;
 import dev.praetor.model.request.RaftIndex;
 import dev.praetor.model.settings.SettingsUpdate;
@@ -22,7 +22,7 @@ public final class SettingsStateModule {
     public static final CommandType UPDATE_SETTINGS = CommandType.of(
             "UPDATE_SETTINGS",
             117,
-            Feature.SETTINGS,
+            ClusterVersion.V1,
             SettingsUpdateCodec.INSTANCE,
             SettingsStateModule::update,
             "fsm.settings");

@@ -2,7 +2,7 @@ package dev.praetor.state.settings;
 
 import dev.praetor.base.json.JsonSyntaxException;
 import dev.praetor.base.json.JsonTree;
-import dev.praetor.model.feature.Feature;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.operator.SystemMetadataEntry;
 import dev.praetor.model.settings.SettingsFile;
 import dev.praetor.model.settings.StoredSettings;
@@ -32,7 +32,7 @@ public final class SettingsTable {
 
     /** Has at most one row. No query blocks on it. */
     public static final Table<StoredSettings> SETTINGS = new Table<>(
-            41, "cluster-settings", Feature.SETTINGS, RowCodec.of(StoredSettingsCodec.INSTANCE), _ -> KEY, _ -> 0);
+            41, "cluster-settings", ClusterVersion.V1, RowCodec.of(StoredSettingsCodec.INSTANCE), _ -> KEY, _ -> 0);
 
     private SettingsTable() {}
 

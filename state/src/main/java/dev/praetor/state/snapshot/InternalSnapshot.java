@@ -1,5 +1,6 @@
 package dev.praetor.state.snapshot;
 
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.wire.MsgpackException;
 import dev.praetor.model.wire.MsgpackReader;
 import dev.praetor.model.wire.MsgpackWriter;
@@ -26,7 +27,7 @@ import java.util.List;
  * table has a header frame, frames of rows and an empty frame. A restore in progress follows in the same way, and the
  * last frame holds the total row count. Only one frame of rows is in memory at a time.
  *
- * <p>A table of a gated feature is omitted until it has been written to, so that an older release can still read the
+ * <p>A table beyond the baseline is omitted until it has been written to, so that an older release can still read the
  * snapshot. A table that the snapshot lacks is loaded as empty.
  */
 public final class InternalSnapshot {
@@ -82,7 +83,7 @@ public final class InternalSnapshot {
     }
 
     private static <R> long writeTable(String prefix, TableVersion<R> version, OutputStream out) throws IOException {
-        if (version.table().feature().isGated() && !version.wasWritten()) {
+        if (version.table().version() != ClusterVersion.BASELINE && !version.wasWritten()) {
             return 0;
         }
         MsgpackWriter header = new MsgpackWriter();

@@ -17,8 +17,9 @@ import java.util.List;
  * Moves snapshot records that were kept verbatim into their tables. The result depends only on the state, so all
  * servers agree.
  *
- * <p>Baseline tables are migrated when a Raft snapshot is loaded. The records of a gated feature stay kept until its
- * first command, because until then the cluster may include servers that lack its tables.
+ * <p>Baseline tables are migrated when a Raft snapshot is loaded. The records of a later table stay kept during a
+ * restore, because a server may lack that table. They are migrated at its end if the cluster has stored their feature's
+ * name, and otherwise by the next command that needs them.
  */
 public final class KeptRecordMigration {
 
@@ -33,7 +34,7 @@ public final class KeptRecordMigration {
      */
     static List<TableVersion<?>> migrateBaseline(
             Schema schema, List<TableVersion<?>> tables, @Unsigned long index, boolean complete) throws StateException {
-        List<TableDescriptor> descriptors = schema.descriptors(Feature.BASELINE);
+        List<TableDescriptor> descriptors = schema.baseline();
         Transaction transaction = new Transaction(tables);
         transaction.begin(index);
         if (!migrateRecords(descriptors, transaction)) {
@@ -47,7 +48,7 @@ public final class KeptRecordMigration {
     }
 
     /**
-     * Migrates the records of a gated feature as part of the current command.
+     * Migrates the records of a feature as part of the current command.
      *
      * @throws CommandRejectedException if a record is corrupt; the caller must discard the transaction's writes
      */

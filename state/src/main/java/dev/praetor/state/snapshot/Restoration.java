@@ -66,9 +66,9 @@ public final class Restoration {
                 schema, staging.id(), tables, reader(schema, tables, staging.index()), staging.next(), staging.part());
     }
 
-    /** Records of gated tables are kept verbatim, as on servers that lack those tables. */
+    /** Records of later tables are kept verbatim, as on servers that lack those tables. */
     private static RecordReader reader(Schema schema, Transaction tables, @Unsigned long index) {
-        return new RecordReader(schema.descriptors(Feature.BASELINE), tables, index);
+        return new RecordReader(schema.baseline(), tables, index);
     }
 
     /** Returns the data restored so far. */
@@ -116,7 +116,7 @@ public final class Restoration {
     /**
      * Completes the restore.
      *
-     * @param current the state that is being replaced; only the gated features that it has used get their records
+     * @param current the state that is being replaced; only the features that it has stored get their records
      * @return the restored state, with the highest index found in it
      * @throws CommandRejectedException if a step is missing or a record is corrupt
      */
@@ -127,8 +127,8 @@ public final class Restoration {
         }
         @Unsigned long highest = records.index();
         tables.begin(highest);
-        Map<Table<?>, Long> lastChanges = RestoredIndexes.load(schema.descriptors(Feature.BASELINE), tables, highest);
-        for (Feature feature : schema.gatedFeatures()) {
+        Map<Table<?>, Long> lastChanges = RestoredIndexes.load(schema.baseline(), tables, highest);
+        for (Feature feature : schema.loadedFeatures()) {
             if (UsedFeatures.contains(current, feature)) {
                 KeptRecordMigration.migrate(schema, feature, tables);
             }

@@ -75,9 +75,9 @@ public final class StateComparison {
     private String lastNode = "";
 
     private StateComparison(StateSnapshot snapshot) {
-        // The records of a gated feature may be kept or in their tables. A private copy has them all in tables.
+        // The records of a later table may be kept or in their tables. A private copy has them all in tables.
         Transaction copy = new Transaction(snapshot.tables());
-        SCHEMA.gatedFeatures().forEach(feature -> KeptRecordMigration.migrate(SCHEMA, feature, copy));
+        SCHEMA.loadedFeatures().forEach(feature -> KeptRecordMigration.migrate(SCHEMA, feature, copy));
         state = copy;
         for (TableDescriptor descriptor : SCHEMA.descriptors()) {
             Table<?> table = descriptor.table();

@@ -1,6 +1,6 @@
 package dev.praetor.state.system;
 
-import dev.praetor.model.feature.Feature;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.operator.SystemMetadataRequest;
 import dev.praetor.model.operator.SystemMetadataRequestCodec;
 import dev.praetor.model.replicas.CheckpointCodec;
@@ -22,7 +22,7 @@ public final class SystemStateModule {
     public static final CommandType SYSTEM_METADATA = CommandType.of(
                     "SYSTEM_METADATA",
                     31,
-                    Feature.BASELINE,
+                    ClusterVersion.BASELINE,
                     SystemMetadataRequestCodec.INSTANCE,
                     new ApplySystemMetadata(),
                     "fsm.system_metadata",
@@ -36,17 +36,22 @@ public final class SystemStateModule {
     public static final CommandType RESTORE = CommandType.of(
             "RESTORE",
             63,
-            Feature.BASELINE,
+            ClusterVersion.BASELINE,
             RestoreRequestCodec.INSTANCE,
             SystemStateModule::rejectRestore,
             "raft.fsm.restore");
 
     /**
      * Marks the state that the servers compare. Returns nothing. It changes nothing, not even the state's index, so
-     * releases before 0.6.0 can skip it and it needs no gated feature.
+     * releases before 0.6.0 can skip it and it needs no cluster version.
      */
     public static final CommandType CHECKPOINT = CommandType.of(
-                    "CHECKPOINT", 107, Feature.BASELINE, CheckpointCodec.INSTANCE, (_, _) -> null, "fsm.checkpoint")
+                    "CHECKPOINT",
+                    107,
+                    ClusterVersion.BASELINE,
+                    CheckpointCodec.INSTANCE,
+                    (_, _) -> null,
+                    "fsm.checkpoint")
             .asIgnorable();
 
     public static final StateModule MODULE = new StateModule(

@@ -1,6 +1,6 @@
 package dev.praetor.state.system;
 
-import dev.praetor.model.feature.Feature;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.state.table.Change;
 import dev.praetor.state.table.Interest;
 import dev.praetor.state.table.KeyBuilder;
@@ -14,7 +14,7 @@ public final class SystemTables {
     public static final Table<Mark> MARKS = new Table<Mark>(
                     8,
                     "marks",
-                    Feature.BASELINE,
+                    ClusterVersion.BASELINE,
                     Mark.CODEC,
                     mark -> markKey(Scope.LOCAL, mark.kind(), mark.name()),
                     Mark::index)
@@ -22,10 +22,20 @@ public final class SystemTables {
 
     /** In the order of their indexes. */
     public static final Table<Extinction> EXTINCTIONS = new Table<>(
-            9, "extinctions", Feature.BASELINE, Extinction.CODEC, SystemTables::extinctionKey, Extinction::index);
+            9,
+            "extinctions",
+            ClusterVersion.BASELINE,
+            Extinction.CODEC,
+            SystemTables::extinctionKey,
+            Extinction::index);
 
     public static final Table<Counter> COUNTERS = new Table<>(
-            10, "counters", Feature.BASELINE, Counter.CODEC, counter -> counterKey(counter.name()), Counter::value);
+            10,
+            "counters",
+            ClusterVersion.BASELINE,
+            Counter.CODEC,
+            counter -> counterKey(counter.name()),
+            Counter::value);
 
     private SystemTables() {}
 

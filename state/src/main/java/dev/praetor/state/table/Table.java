@@ -1,6 +1,6 @@
 package dev.praetor.state.table;
 
-import dev.praetor.model.feature.Feature;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.wire.Unsigned;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +18,7 @@ public final class Table<R> {
 
     private final int position;
     private final String name;
-    private final Feature feature;
+    private final ClusterVersion version;
     private final RowCodec<R> codec;
     private final Function<R, byte[]> key;
     private final ToLongFunction<R> measure;
@@ -30,20 +30,20 @@ public final class Table<R> {
     /**
      * @param position its position among all tables; a new table takes the next free one
      * @param name used in interests and, where applicable, in Consul's index table
-     * @param feature the feature that a server must support to read this table from a Raft snapshot
+     * @param version the cluster version that added the table
      * @param codec the row encoding in Raft snapshots
      * @param measure a row's modify index, which {@link dev.praetor.state.tree.OrderedTree#mark} aggregates
      */
     public Table(
             int position,
             String name,
-            Feature feature,
+            ClusterVersion version,
             RowCodec<R> codec,
             Function<R, byte[]> key,
             ToLongFunction<R> measure) {
         this.position = position;
         this.name = name;
-        this.feature = feature;
+        this.version = version;
         this.codec = codec;
         this.key = key;
         this.measure = measure;
@@ -109,8 +109,8 @@ public final class Table<R> {
         return name;
     }
 
-    public Feature feature() {
-        return feature;
+    public ClusterVersion version() {
+        return version;
     }
 
     /** Returns the row encoding in Raft snapshots. */

@@ -1,6 +1,6 @@
 package dev.praetor.state.txn;
 
-import dev.praetor.model.feature.Feature;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.txn.TxnRequestCodec;
 import dev.praetor.state.command.CommandType;
 import dev.praetor.state.schema.StateModule;
@@ -11,7 +11,7 @@ public final class TxnStateModule {
 
     /** Applies a transaction. Returns a {@link dev.praetor.model.txn.TxnResponse}, even if operations failed. */
     public static final CommandType TXN =
-            CommandType.of("TXN", 8, Feature.BASELINE, TxnRequestCodec.INSTANCE, new ApplyTxn(), "fsm.txn");
+            CommandType.of("TXN", 8, ClusterVersion.BASELINE, TxnRequestCodec.INSTANCE, new ApplyTxn(), "fsm.txn");
 
     public static final StateModule MODULE = new StateModule(List.of(), List.of(TXN));
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.base.Bytes;
 import dev.praetor.build.SeedSource;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.feature.Feature;
 import dev.praetor.model.history.Author;
 import dev.praetor.model.kv.DirEntry;
@@ -324,7 +325,7 @@ class ReceiptsTest {
         CommandType broken = CommandType.of(
                 "BROKEN",
                 120,
-                Feature.BASELINE,
+                ClusterVersion.BASELINE,
                 KVSRequestCodec.INSTANCE,
                 (_, _) -> {
                     throw new IllegalStateException("bug");

@@ -31,8 +31,8 @@ class GatedTableTest {
 
     @Test
     void commandAndSchemaNameTheFeature() {
-        assertThat(Widgets.toggle("a").feature()).isEqualTo(Widgets.FEATURE);
-        assertThat(Widgets.SCHEMA.gatedFeatures()).contains(Widgets.FEATURE);
+        assertThat(Widgets.TOGGLE.loads()).isEqualTo(Widgets.FEATURE);
+        assertThat(Widgets.SCHEMA.loadedFeatures()).contains(Widgets.FEATURE);
     }
 
     @Test

@@ -3,7 +3,7 @@ package dev.praetor.state.schema;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.praetor.model.feature.Feature;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.kv.KVSRequestCodec;
 import dev.praetor.state.command.CommandType;
 import dev.praetor.state.modules.StateModules;
@@ -18,10 +18,10 @@ class SchemaTest {
     private static final Schema SCHEMA = StateModules.SCHEMA;
     private static final int NEXT = SCHEMA.tables().size();
 
-    /** Released servers cannot read anything else, so every later table and command needs a gated feature. */
+    /** Released servers cannot read anything else, so every later table and command needs a cluster version. */
     @Test
     void baselineIsFrozen() {
-        assertThat(SCHEMA.descriptors(Feature.BASELINE))
+        assertThat(SCHEMA.baseline())
                 .extracting(descriptor -> descriptor.table().name())
                 .containsExactly(
                         "kvs",
@@ -47,7 +47,7 @@ class SchemaTest {
                         "federation-states",
                         "config-entries");
         assertThat(SCHEMA.commands())
-                .filteredOn(command -> !command.feature().isGated())
+                .filteredOn(command -> command.version() == ClusterVersion.BASELINE)
                 // Released servers skip this one, and StateHasherTest shows that it changes nothing.
                 .filteredOn(command -> command != SystemStateModule.CHECKPOINT)
                 .extracting(CommandType::number)
@@ -67,7 +67,14 @@ class SchemaTest {
 
     @Test
     void rejectsTakenRecordType() {
-        assertRejected(TableDescriptor.exported(table(NEXT, "new"), RecordType.KVS), "record type KVS");
+        assertRejected(
+                TableDescriptor.exported(table(NEXT, "new"), RecordType.KVS).loadedWith(Widgets.FEATURE),
+                "record type KVS");
+    }
+
+    @Test
+    void rejectsRecordsThatNothingLoads() {
+        assertRejected(TableDescriptor.exported(table(NEXT, "new"), RecordType.INTENTION), "no feature loads them");
     }
 
     @Test
@@ -87,10 +94,11 @@ class SchemaTest {
     }
 
     private static Table<Widgets.Widget> table(int position, String name) {
-        return new Table<>(position, name, Widgets.FEATURE, Widgets.TABLE.codec(), _ -> new byte[1], _ -> 0);
+        return new Table<>(position, name, ClusterVersion.NEWEST, Widgets.TABLE.codec(), _ -> new byte[1], _ -> 0);
     }
 
     private static CommandType command(int number) {
-        return CommandType.of("NEW", number, Widgets.FEATURE, KVSRequestCodec.INSTANCE, (_, _) -> null, "fsm.new");
+        return CommandType.of(
+                "NEW", number, ClusterVersion.NEWEST, KVSRequestCodec.INSTANCE, (_, _) -> null, "fsm.new");
     }
 }

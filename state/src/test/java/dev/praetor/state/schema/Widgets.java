@@ -1,6 +1,7 @@
 package dev.praetor.state.schema;
 
 import dev.praetor.base.Bytes;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.feature.Feature;
 import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.kv.KVSRequest;
@@ -22,7 +23,7 @@ import dev.praetor.state.table.Transaction;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** A gated feature with one table and one command. Its rows take over Consul's legacy intention records. */
+/** A later feature with one table and one command. Its rows take over Consul's legacy intention records. */
 final class Widgets {
 
     static final Feature FEATURE = new Feature("widgets");
@@ -30,17 +31,21 @@ final class Widgets {
     static final Table<Widget> TABLE = new Table<>(
             StateModules.SCHEMA.tables().size(),
             "widgets",
-            FEATURE,
+            ClusterVersion.NEWEST,
             RowCodec.of(Widgets::write, Widgets::read),
             widget -> key(widget.id()),
             widget -> 0);
 
     /** Toggles the widget that the request's key names. Rejects an empty key. */
-    static final CommandType TOGGLE =
-            CommandType.of("WIDGET", 100, FEATURE, KVSRequestCodec.INSTANCE, Widgets::toggle, "fsm.widget");
+    static final CommandType TOGGLE = CommandType.of(
+                    "WIDGET", 100, ClusterVersion.NEWEST, KVSRequestCodec.INSTANCE, Widgets::toggle, "fsm.widget")
+            .loading(FEATURE);
 
     static final Schema SCHEMA = StateModules.SCHEMA.with(new StateModule(
-            List.of(TableDescriptor.exported(TABLE, RecordType.INTENTION).withIndexRow()), List.of(TOGGLE)));
+            List.of(TableDescriptor.exported(TABLE, RecordType.INTENTION)
+                    .withIndexRow()
+                    .loadedWith(FEATURE)),
+            List.of(TOGGLE)));
 
     record Widget(String id) {}
 

@@ -1,12 +1,9 @@
 package dev.praetor.server.heartbeat;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.build.Seed;
-import dev.praetor.model.feature.Feature;
-import dev.praetor.model.feature.Features;
 import dev.praetor.model.heartbeat.AgentDetails;
 import dev.praetor.model.heartbeat.ForceLeaveRequest;
 import dev.praetor.model.heartbeat.RestartNotice;
@@ -16,13 +13,10 @@ import dev.praetor.protocol.Method;
 import dev.praetor.protocol.RestartMethods;
 import dev.praetor.protocol.auth.AclSettings;
 import dev.praetor.protocol.settings.CleanupSettings;
-import dev.praetor.server.ServerRelease;
 import dev.praetor.server.TestServer;
-import dev.praetor.state.feature.UsedFeatures;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -77,9 +71,6 @@ class RestartWindowTest {
         fleet.advance(60);
 
         assertThat(fleet.everCritical).isEmpty();
-        assertThat(UsedFeatures.names(fleet.servers[0].node.consensus().snapshot()))
-                .as("features that prevent a downgrade")
-                .doesNotContain("restarts");
     }
 
     @Test
@@ -116,21 +107,6 @@ class RestartWindowTest {
         fleet.advance(21);
 
         assertThat(fleet.health("web")).isEqualTo("critical");
-    }
-
-    @Test
-    void serverWithoutTheFeatureFailsTheNotice() {
-        int old = (fleet.leader() + 2) % 3;
-        fleet.kill(old);
-        fleet.cluster.release = new ServerRelease(
-                Features.SUPPORTED.stream()
-                        .filter(feature -> !feature.equals(Feature.RESTARTS))
-                        .collect(Collectors.toSet()),
-                List.of());
-        fleet.start(old);
-        fleet.advance(5);
-
-        assertThatThrownBy(() -> plan("web", WEB.id())).hasMessageContaining("restarts");
     }
 
     @Test

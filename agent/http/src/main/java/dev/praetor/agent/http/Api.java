@@ -93,9 +93,7 @@ public record Api(
         return new HttpError(
                 501,
                 "The servers of this datacenter do not support " + method.name() + "; it requires Praetor servers"
-                        + (method.feature().isGated()
-                                ? " with the feature " + method.feature().name()
-                                : ""));
+                        + " of a release that has it");
     }
 
     /** Returns the current settings. */

@@ -2,7 +2,7 @@ package dev.praetor.agent.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.praetor.model.feature.Feature;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.feature.FeatureErrors;
 import dev.praetor.protocol.RpcException;
 import org.junit.jupiter.api.Test;
@@ -11,7 +11,7 @@ class StatusMappingTest {
 
     @Test
     void unavailableFeatureIs501AfterForwarding() {
-        String error = FeatureErrors.unavailable(new Feature("history"), "requires an upgrade of s2");
+        String error = FeatureErrors.unfinished("canaries", ClusterVersion.V3, ClusterVersion.V2);
         RpcException forwarded = RpcException.received("rpc error making call: raft apply failed: " + error);
         assertThat(StatusMapping.response(forwarded).status()).isEqualTo(501);
     }

@@ -87,7 +87,9 @@ public final class ServerNetwork implements AutoCloseable {
                 connectionPool,
                 new SnapshotDialer(dialer)::open,
                 servers,
-                raft == null ? null : new FilteredTransport(new MeasuredTransport(raft, metrics), new OldServers(servers)),
+                raft == null
+                        ? null
+                        : new FilteredTransport(new MeasuredTransport(raft, metrics), new OldServers(servers)),
                 this::hasHandshakeBacklog);
     }
 

@@ -10,7 +10,6 @@ import dev.praetor.grpc.Status;
 import dev.praetor.grpc.http2.ClientConnection;
 import dev.praetor.grpc.peering.PeeringCall;
 import dev.praetor.model.error.ErrorCode;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.protocol.Encodings;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.RpcException;
@@ -42,10 +41,10 @@ public final class ConsulPeering implements AutoCloseable {
 
     /** Returns {@code null}, and sends nothing, unless this is such a call. */
     public <Q, R> @Nullable Reply<RpcResponse<R>> tryCall(Method<Q, R> method, Q request) {
-        PeeringCall<R> call = method.feature().equals(Feature.PEERING) && consulServers.getAsBoolean()
-                ? PeeringCall.of(method, request)
-                : null;
-        return call == null ? null : send(call, times.of(method.routing().optionsOf(request)));
+        PeeringCall<R> call = PeeringCall.of(method, request);
+        return call == null || !consulServers.getAsBoolean()
+                ? null
+                : send(call, times.of(method.routing().optionsOf(request)));
     }
 
     private <R> Reply<RpcResponse<R>> send(PeeringCall<R> call, Duration timeout) {

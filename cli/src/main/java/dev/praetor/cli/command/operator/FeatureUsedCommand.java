@@ -14,7 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** {@code operator feature used}: lists the gated features that limit a downgrade. */
+/** {@code operator feature used}: shows the cluster version, which limits a downgrade. */
 public final class FeatureUsedCommand implements Command {
     private final FlagSet flags = new FlagSet();
     private final ReportFormat format = ReportFormat.of(flags);
@@ -42,6 +42,10 @@ public final class FeatureUsedCommand implements Command {
     }
 
     private static void print(Map<String, @Nullable Object> usage, Terminal terminal) {
+        int version = Fields.count(usage, "ClusterVersion");
+        if (version != 0) {
+            terminal.out().println("Cluster version: " + version + "\n");
+        }
         List<Map<String, @Nullable Object>> features = Fields.objects(usage.get("Features"));
         if (features.isEmpty()) {
             terminal.out().println("This datacenter has used no gated feature.");
@@ -61,8 +65,8 @@ public final class FeatureUsedCommand implements Command {
         return requests.help("""
             Usage: praetor operator feature used [options]
 
-              Lists the gated features that the datacenter has used, and the oldest release
-              that has them all. Its servers cannot be downgraded below that release.\
+              Shows the datacenter's cluster version, its features, and the oldest release
+                  that has them all. The servers cannot be downgraded below that release.\
             """);
     }
 }

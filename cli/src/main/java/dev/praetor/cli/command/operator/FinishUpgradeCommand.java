@@ -8,7 +8,7 @@ import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.terminal.Terminal;
 import java.util.List;
 
-/** {@code operator finish-upgrade}: enables the features that an upgrade alone leaves off. */
+/** {@code operator finish-upgrade}: raises the cluster version to the newest. */
 public final class FinishUpgradeCommand implements Command {
 
     private final FlagSet flags = new FlagSet();
@@ -27,7 +27,7 @@ public final class FinishUpgradeCommand implements Command {
         terminal.out()
                 .println(
                         Boolean.TRUE.equals(changed)
-                                ? "Finished the upgrade. The servers can no longer be downgraded"
+                                ? "Finished the upgrade. The cluster has the newest version"
                                 : "The upgrade is already finished");
         return 0;
     }
@@ -37,10 +37,9 @@ public final class FinishUpgradeCommand implements Command {
         return requests.help("""
             Usage: praetor operator finish-upgrade [options]
 
-              Enables the features that an upgrade leaves off, so that writes no longer fail
-              when a server does, and instances can send config reports. Run it once every
-              server is upgraded. Afterward, the servers cannot return to a release before
-              0.8.0.\
+              Raises the cluster version to the newest, which enables the features that an
+                  upgrade leaves off. Run it once every server is upgraded and running.
+                  Afterward, the servers cannot return to a release that lacks that version.\
             """);
     }
 }

@@ -26,6 +26,8 @@ final class FeatureUsedCommandTest {
     @Test
     void theNewestFeatureLimitsTheDowngrade() {
         assertThat(list("mesh", "receipts", "join")).isEqualTo("""
+            Cluster version: 2
+
             Since    Feature
             0.6.0    receipts
             0.3.0    join

@@ -19,7 +19,7 @@ import java.util.function.Supplier;
  *
  * <p><b>Terms.</b> A <em>notice</em> is an AppendEntries request without entries. It names the last entry that the
  * follower has acknowledged, and the last entry that the leader has applied. The follower checks the first against its
- * log, and commits up to the lower of the two. Every release does that, so notices need no feature gate.
+ * log, and commits up to the lower of the two. Every release does that, so notices need no cluster version.
  *
  * <p><b>Invariant.</b> A notice of term T names only entries that the leader of T created or sent, and its commit index
  * is that of an applied entry <em>of term T</em>. That entry is committed and in the log of T's leader, and so is every

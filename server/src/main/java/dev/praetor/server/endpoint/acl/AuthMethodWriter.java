@@ -8,7 +8,6 @@ import dev.praetor.model.acl.ACLAuthMethodBatchDeleteRequest;
 import dev.praetor.model.acl.ACLAuthMethodBatchSetRequest;
 import dev.praetor.model.acl.ACLAuthMethodDeleteRequest;
 import dev.praetor.model.acl.ACLAuthMethodSetRequest;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.auth.Permissions;
@@ -89,20 +88,11 @@ final class AuthMethodWriter {
     }
 
     private static Reply<RpcResponse<ACLAuthMethod>> write(AclTools tools, ACLAuthMethod method) {
-        Command command = new Command(
-                MessageType.ACL_AUTH_METHOD_SET, new ACLAuthMethodBatchSetRequest(List.of(method)), feature(method));
+        Command command =
+                new Command(MessageType.ACL_AUTH_METHOD_SET, new ACLAuthMethodBatchSetRequest(List.of(method)));
         return tools.proposals()
                 .propose(command, "Failed to apply auth method upsert request: ")
                 .map(_ -> Responses.unshared(tools.readBack(AclTables.AUTH_METHODS, method.name())));
-    }
-
-    private static Feature feature(ACLAuthMethod method) {
-        if (!method.tokenNameFormat().isEmpty()) {
-            // Every server with this feature also supports OIDC.
-            return Feature.TOKEN_NAMES;
-        }
-        // An older server would store an OIDC method, but could not complete its logins as the leader.
-        return method.type().equals(ACLAuthMethod.OIDC) ? Feature.OIDC : Feature.BASELINE;
     }
 
     /** Also deletes the auth method's tokens and binding rules. */

@@ -5,7 +5,6 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.model.agentless.Agentless;
 import dev.praetor.model.agentless.AgentlessSettings;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.protocol.AgentlessMethods;
 import dev.praetor.protocol.Method;
 import dev.praetor.server.agentless.CheckTracker;
@@ -21,7 +20,6 @@ import dev.praetor.server.module.ServerModule;
 import dev.praetor.state.agentless.CheckDefinitions;
 import dev.praetor.state.catalog.AgentlessNode;
 import dev.praetor.state.catalog.CatalogReads;
-import dev.praetor.state.feature.UsedFeatures;
 import dev.praetor.state.table.StateReader;
 import java.util.List;
 import java.util.Objects;
@@ -98,10 +96,10 @@ public final class AgentlessModule implements ServerModule {
                         : Reply.of(Responses.unshared(method.replyCodec().zero())));
     }
 
-    /** The node name is reserved once the feature is on or used, unless an ordinary node still has it. */
+    /** The node name is reserved once the feature is on or has created its node, unless an ordinary node still has it. */
     public boolean isNameReserved(StateReader state) {
         return (settings.agentApi()
-                        || UsedFeatures.contains(state, Feature.AGENTLESS)
+                        || CatalogReads.node(state, Agentless.NODE) != null
                         || CheckDefinitions.existIn(state))
                 && !AgentlessNode.isTaken(state);
     }

@@ -19,7 +19,6 @@ import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.agentless.CheckTracker;
 import dev.praetor.server.dispatch.TicketedWrite;
-import dev.praetor.server.endpoint.GatedFields;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.endpoint.SharedNodeRules;
@@ -32,6 +31,7 @@ import dev.praetor.state.agentless.CheckDefinitions;
 import dev.praetor.state.catalog.AgentlessNode;
 import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.catalog.ServiceInstance;
+import dev.praetor.state.command.Command;
 import dev.praetor.state.lifecycle.AgentlessCommands;
 import dev.praetor.state.table.Names;
 import java.util.List;
@@ -105,7 +105,7 @@ record AgentlessRegister(String datacenter, Proposals proposals, CheckTracker tr
                 ids, command.replaceChecks() ? countOthers(command.serviceId(), Set.copyOf(ids), state) : 0);
         PendingReply<Submission.Applied> reply = new PendingReply<>();
         Reply.defer(() -> proposals.proposeToCatalog(
-                        GatedFields.command(AgentlessCommands.REGISTER, command),
+                        new Command(AgentlessCommands.REGISTER, command),
                         permissions,
                         latest -> authorize(permissions, command, latest)))
                 .whenDone(outcome -> {

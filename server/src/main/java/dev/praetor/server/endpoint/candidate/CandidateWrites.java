@@ -15,7 +15,6 @@ import dev.praetor.model.candidate.CandidateTransition;
 import dev.praetor.model.candidate.CandidateUpdate;
 import dev.praetor.model.candidate.StoredCandidate;
 import dev.praetor.model.catalog.NodeService;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.history.HistoryException;
 import dev.praetor.model.history.NameFilter;
 import dev.praetor.model.kv.DirEntry;
@@ -70,8 +69,7 @@ public record CandidateWrites(Proposals proposals, Clock clock) {
         Command start = recorded
                 ? new Command(
                         CandidateStateModule.START,
-                        new StoredCandidate(row.candidate(), row.entries(), row.deadline(), true),
-                        Feature.TRIAL_HISTORY)
+                        new StoredCandidate(row.candidate(), row.entries(), row.deadline(), true))
                 : new Command(CandidateStateModule.START, row);
         return proposals.dryRun(write).then(_ -> proposals.propose(start, "")).map(applied -> {
             if (applied.result() instanceof String lateConflict) {

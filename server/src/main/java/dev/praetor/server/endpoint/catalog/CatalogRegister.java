@@ -15,7 +15,6 @@ import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.dispatch.TicketedWrite;
-import dev.praetor.server.endpoint.GatedFields;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.endpoint.SharedNodeRules;
@@ -24,6 +23,7 @@ import dev.praetor.server.members.MemberIdentity;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.catalog.CatalogLimits;
 import dev.praetor.state.catalog.CatalogReads;
+import dev.praetor.state.command.Command;
 import dev.praetor.state.modules.MessageType;
 import dev.praetor.state.table.StateReader;
 import java.util.ArrayList;
@@ -44,7 +44,7 @@ public record CatalogRegister(
         }
         boolean shared = Agentless.isNode(prepared.node()) && agentlessReserved.getAsBoolean();
         Reply<Submission.Applied> written =
-                proposals.proposeToCatalog(GatedFields.command(MessageType.REGISTER, prepared), permissions, state -> {
+                proposals.proposeToCatalog(new Command(MessageType.REGISTER, prepared), permissions, state -> {
                     CatalogPermissions.require(permissions, prepared, state);
                     requireNoIdConflict(prepared, state);
                     if (shared) {

@@ -9,12 +9,12 @@ import dev.praetor.model.config.EntryKind;
 import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.request.RaftIndex;
 import dev.praetor.model.request.WriteRequest;
-import dev.praetor.server.endpoint.GatedFields;
 import dev.praetor.server.failing.Failures;
 import dev.praetor.server.failing.Subject;
 import dev.praetor.server.leader.LeaderTask;
 import dev.praetor.server.leader.TaskSchedule;
 import dev.praetor.state.StateSnapshot;
+import dev.praetor.state.command.Command;
 import dev.praetor.state.config.GetConfigEntry;
 import dev.praetor.state.modules.MessageType;
 import java.util.Comparator;
@@ -96,7 +96,7 @@ public final class BootstrapConfigEntries implements LeaderTask {
             ConfigEntryRequest request =
                     new ConfigEntryRequest(datacenter, ConfigEntryRequest.UPSERT_CAS, entry, NO_TOKEN);
             consensus
-                    .apply(GatedFields.command(MessageType.CONFIG_ENTRY, request), term)
+                    .apply(new Command(MessageType.CONFIG_ENTRY, request), term)
                     .whenDone(outcome -> {
                         errors[position] = Submission.error(outcome);
                         if (unfinished.decrementAndGet() == 0) {

@@ -1,7 +1,7 @@
 package dev.praetor.server.endpoint.history;
 
 import dev.praetor.base.reply.Reply;
-import dev.praetor.model.feature.Feature;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.history.EraseRequest;
 import dev.praetor.protocol.CandidateMethods;
 import dev.praetor.protocol.HistoryMethods;
@@ -84,8 +84,9 @@ public final class HistoryModule implements ServerModule {
                 new Sync(reads, context.proposals(), context.settings().acl().keyList());
         registry.method(KvMethods.SYNC, sync);
         registry.method(KvMethods.CHECK_SYNC, sync::check);
-        CanarySync canarySync = new CanarySync(sync, context.clock(), () -> context.isEnabled(Feature.TRIAL_HISTORY));
-        Runnable canariesEnabled = () -> context.requireEnabled(Feature.CANARIES, Feature.CANARIES);
+        CanarySync canarySync = new CanarySync(
+                sync, context.clock(), () -> context.versionGate().has(ClusterVersion.V4));
+        Runnable canariesEnabled = () -> context.versionGate().require(ClusterVersion.V3, "canaries");
         registry.method(CandidateMethods.START, canariesEnabled, canarySync::start);
         registry.method(CandidateMethods.STORE, canariesEnabled, canarySync);
         registry.method(

@@ -13,7 +13,6 @@ import dev.praetor.gossip.cluster.Pools;
 import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.agentless.Agentless;
 import dev.praetor.model.error.ErrorCode;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.join.EnrolledNode;
 import dev.praetor.model.join.EnrollmentCommand;
 import dev.praetor.model.join.GossipAccess;
@@ -74,9 +73,7 @@ record Enrollments(ServerContext context) {
                 : EnrolledNode.newId(request.node(), UUID.randomUUID());
         EnrolledNode node = new EnrolledNode(request.node(), id, token.server(), request.httpsPort(), 0);
         // Check the request first, so that an invalid one does not use up the token.
-        return context.features()
-                .require(request.noGossip() ? Feature.HEARTBEATS : Feature.BASELINE)
-                .then(_ -> offload(() -> parse(request.csr())))
+        return offload(() -> parse(request.csr()))
                 .then(csr -> propose(EnrollmentCommand.join(node, newToken(node), token.id()))
                         .then(agentToken -> offload(() -> enrolled(node, token, signFirst(node, csr), agentToken))));
     }

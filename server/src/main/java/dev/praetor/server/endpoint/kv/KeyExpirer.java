@@ -5,14 +5,12 @@ import dev.praetor.base.time.ExpiryClock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.Submission;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.history.Author;
 import dev.praetor.model.kv.ExpireKeys;
 import dev.praetor.server.leader.LeaderTask;
 import dev.praetor.state.ChangeSet;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.command.Stamp;
-import dev.praetor.state.feature.UsedFeatures;
 import dev.praetor.state.kv.Deadline;
 import dev.praetor.state.kv.Deadlines;
 import dev.praetor.state.kv.KeyTtlCommands;
@@ -118,9 +116,7 @@ final class KeyExpirer implements LeaderTask {
         }
         long now = expiry.now().toEpochMilli();
         long wait = queue.millisUntilDue(now, expiry.elapsedNanos());
-        // Restored deadlines are maintained only once the TTL feature is in use. Propose a batch at once, even an empty
-        // one, so that overwriting such a key without a TTL removes its deadline.
-        if (wait <= 0 || !UsedFeatures.contains(consensus.snapshot(), Feature.TTL)) {
+        if (wait <= 0) {
             expire(now);
         } else {
             sleep(Duration.ofMillis(Math.min(wait, MAX_SLEEP_MILLIS)));

@@ -6,7 +6,6 @@ import dev.praetor.gossip.cluster.PraetorTag;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.error.ErrorMessages;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.maintenance.MaintenanceReply;
 import dev.praetor.model.maintenance.MaintenanceRequest;
 import dev.praetor.protocol.RpcException;
@@ -75,11 +74,7 @@ record CatalogMaintenanceSet(ServerContext context, MaintenanceOrders orders)
                 .send(EventNames.REMOVAL, change.node().getBytes(StandardCharsets.UTF_8))
                 .whenDone(_ -> {});
         List<String> sidecars = change.sidecarsToDrain(state());
-        // An older server would drop the order from the response that it forwards to the agent.
-        return context.features()
-                .isSupportedByLiveServers(Feature.REMOTE_MAINTENANCE)
-                .then(supported -> supported ? Reply.done() : context.features().require(Feature.REMOTE_MAINTENANCE))
-                .then(_ -> orders.offer(change.node(), change.newOrder(), prompt, () -> write(change, caller)))
+        return orders.offer(change.node(), change.newOrder(), prompt, () -> write(change, caller))
                 .map(result -> switch (result) {
                     case EXPIRED -> MaintenanceReply.refused(MaintenanceMessages.expired(change));
                     case DECLINED -> MaintenanceReply.refused(MaintenanceMessages.declined(change));

@@ -21,8 +21,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Enables virtual IPs before the response to a request that uses the mesh, so that its sender sees the addresses. While
- * a server is too old or unreachable, the request succeeds without them and {@link VirtualIpEnabler} keeps trying.
+ * Enables virtual IPs before the response to a request that uses the mesh, so that its sender sees the addresses. If that
+ * fails, the request succeeds without them and {@link VirtualIpEnabler} keeps trying.
  * Thread-safe.
  */
 public final class VirtualIpActivation {
@@ -36,8 +36,8 @@ public final class VirtualIpActivation {
     private final Timers timers;
     private final Predicate<String> settingStored;
 
-    /** Set once an attempt has failed, so that a closed gate delays only the first requests. */
-    private volatile boolean gateClosed;
+    /** Set once an attempt has failed, so that a lasting failure delays only the first requests. */
+    private volatile boolean failed;
 
     public VirtualIpActivation(ServerContext context) {
         this.consensus = context.consensus();
@@ -58,7 +58,7 @@ public final class VirtualIpActivation {
     /** Enables virtual IPs if the cluster uses the mesh and this server is the leader. Never fails. */
     public Reply<Void> ensure() {
         StateSnapshot state = consensus.snapshot();
-        if (gateClosed
+        if (failed
                 || VirtualIps.isEnabled(state)
                 || !isDue(state)
                 || !consensus.leadership().leading()) {
@@ -68,7 +68,7 @@ public final class VirtualIpActivation {
         AtomicBoolean finished = new AtomicBoolean();
         Runnable finish = () -> {
             if (finished.compareAndSet(false, true)) {
-                gateClosed = !VirtualIps.isEnabled(consensus.snapshot());
+                failed = !VirtualIps.isEnabled(consensus.snapshot());
                 reply.complete(Outcome.done());
             }
         };

@@ -13,7 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Enables virtual IPs once the cluster uses the mesh and every server supports it, and assigns them to earlier
+ * Enables virtual IPs once the cluster uses the mesh, and assigns them to earlier
  * registrations in batches. It has no timer while there is nothing to do. State is owned by the leader's executor.
  */
 final class VirtualIpEnabler implements LeaderTask {

@@ -48,7 +48,7 @@ public final class OperatorModule implements ServerModule {
         registry.method(OperatorMethods.AUTOPILOT_GET_CONFIGURATION, new OperatorAutopilotGetConfiguration(autopilot));
         registry.method(
                 OperatorMethods.AUTOPILOT_SET_CONFIGURATION,
-                new OperatorAutopilotSetConfiguration(context.proposals(), context.features()));
+                new OperatorAutopilotSetConfiguration(context.proposals()));
         registry.method(OperatorMethods.SERVER_HEALTH, new OperatorServerHealth(autopilot));
         registry.method(OperatorMethods.AUTOPILOT_STATE, new OperatorAutopilotState(autopilot));
         registry.method(
@@ -80,7 +80,7 @@ public final class OperatorModule implements ServerModule {
                         context.tools().serverRule()),
                 links == null
                         ? StatsSource.noPeers()
-                        : StatsSource.over(context.peers()).withFeatures(context.features()),
+                        : StatsSource.over(context.peers()).withFeatures(context.versionGate()),
                 steps(),
                 name -> forcedLeave.inBothPools(name, false).whenDone(_ -> {}),
                 context.settings().autopilot(),

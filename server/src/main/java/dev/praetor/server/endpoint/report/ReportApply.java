@@ -8,7 +8,7 @@ import dev.praetor.check.StoredChecks;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.model.agentless.Agentless;
 import dev.praetor.model.catalog.HealthCheck;
-import dev.praetor.model.feature.Feature;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.report.ConfigReport;
 import dev.praetor.model.report.ReportWrite;
 import dev.praetor.protocol.RpcException;
@@ -33,7 +33,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Stores or withdraws a report. Only a report that says something new enters the log. */
-record ReportApply(Proposals proposals, Consensus consensus, Predicate<Feature> isEnabled)
+record ReportApply(Proposals proposals, Consensus consensus, Predicate<ClusterVersion> hasVersion)
         implements ServiceMethod<ReportWrite, String> {
 
     @Override
@@ -51,7 +51,7 @@ record ReportApply(Proposals proposals, Consensus consensus, Predicate<Feature> 
 
     private Reply<String> write(ReportWrite request, Permissions permissions) {
         StateSnapshot state = proposals.state();
-        boolean canaries = isEnabled.test(Feature.CANARIES);
+        boolean canaries = hasVersion.test(ClusterVersion.V3);
         ConfigReport report = request.withdraw()
                 ? new ConfigReport(
                         request.report().node(),
@@ -75,19 +75,14 @@ record ReportApply(Proposals proposals, Consensus consensus, Predicate<Feature> 
         }
         return proposals
                 .proposeToCatalog(
-                        new Command(
-                                ReportStateModule.REPORT_CONFIG,
-                                write,
-                                canaries ? Feature.CANARIES : Feature.CONFIG_REPORTS),
+                        new Command(ReportStateModule.REPORT_CONFIG, write),
                         permissions,
                         current -> authorize(report, permissions, current))
                 .map(entry -> String.valueOf(entry.result()));
     }
 
     private @Nullable Duration checkDelay(ConfigReport report, StateSnapshot state) {
-        // Release 0.7 would drop the field, and its rows would differ. Key indexes came with the same release as the
-        // field.
-        if (!isEnabled.test(Feature.KEY_INDEXES)) {
+        if (!hasVersion.test(ClusterVersion.V4)) {
             return null;
         }
         if (!Agentless.isNode(report.node())) {

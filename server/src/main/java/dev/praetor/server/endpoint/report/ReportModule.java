@@ -1,6 +1,6 @@
 package dev.praetor.server.endpoint.report;
 
-import dev.praetor.model.feature.Feature;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.report.IndexedReports;
 import dev.praetor.protocol.ConfigReportMethods;
 import dev.praetor.server.endpoint.AclFilters;
@@ -15,13 +15,11 @@ public final class ReportModule implements ServerModule {
 
     @Override
     public void register(ModuleRegistry registry, ServerContext context) {
-        // Applications report without being told to, so a report must not be what ends the chance to downgrade.
-        // Receipts came with the same release, and are in use once the operator has given up that chance.
-        Runnable enabled = () -> context.requireEnabled(Feature.CONFIG_REPORTS, Feature.RECEIPTS);
+        Runnable enabled = () -> context.versionGate().require(ClusterVersion.V2, "config-reports");
         registry.method(
                 ConfigReportMethods.APPLY,
                 enabled,
-                new ReportApply(context.proposals(), context.consensus(), context::isEnabled));
+                new ReportApply(context.proposals(), context.consensus(), context.versionGate()::has));
         registry.method(ConfigReportMethods.LIST, enabled, (request, permissions) -> {
             boolean byName = !request.node().isEmpty() || !request.serviceId().isEmpty();
             boolean unreported = request.unreported() && !byName && !request.onlyRejected();

@@ -7,7 +7,6 @@ import dev.praetor.consensus.Consensus;
 import dev.praetor.model.session.Session;
 import dev.praetor.protocol.SessionMethods;
 import dev.praetor.server.endpoint.RecentLeadership;
-import dev.praetor.server.leader.TaskSchedule;
 import dev.praetor.server.module.CommitListeners;
 import dev.praetor.server.module.ModuleRegistry;
 import dev.praetor.server.module.ServerContext;
@@ -61,9 +60,6 @@ public final class SessionModule implements ServerModule {
                         tools.timers(),
                         Tasks.guarded("session_ttl", tools.leaderExecutor())));
         timers = expiry;
-        registry.leaderTask(
-                "restored_session_ids",
-                executor -> new RestoredSessionIds(context.features(), new TaskSchedule(tools.timers(), executor)));
         registry.method(
                 SessionMethods.APPLY,
                 new SessionApply(

@@ -34,7 +34,6 @@ import dev.praetor.protocol.Method;
 import dev.praetor.protocol.PraetorMethods;
 import dev.praetor.protocol.TxnMethods;
 import dev.praetor.server.FakeGossip;
-import dev.praetor.server.ServerRelease;
 import dev.praetor.server.TestCluster;
 import dev.praetor.server.TestRestores;
 import dev.praetor.server.TestServer;
@@ -50,7 +49,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -607,10 +605,8 @@ class OwnedRegistrationsTest {
     }
 
     @Test
-    void restoredChecksWaitForTheLastOldServer() {
-        restartThird(new ServerRelease(Set.of(), List.of()));
-        assertThat(ErrorCode.parse(follower.rejection(AgentlessMethods.REGISTER, registration("web", TTL))))
-                .isEqualTo(ErrorCode.FEATURE_UNAVAILABLE);
+    void restoredChecksResumeWhileAServerIsDown() {
+        third.close();
         try (TestServer source = new TestServer()) {
             source.node.agentless().configure(TestServer.agentApi(2));
             source.call(AgentlessMethods.REGISTER, registration("web", TTL));
@@ -619,13 +615,6 @@ class OwnedRegistrationsTest {
         }
         send(CatalogMethods.DEREGISTER, "{'Node':'agentless','ServiceID':'api'}")
                 .value();
-        seconds(60);
-        assertThat(row().status()).isEqualTo("passing");
-        assertThat(CheckDefinitions.all(state()))
-                .as("an old server would keep both")
-                .hasSize(2);
-
-        restartThird(ServerRelease.CURRENT);
         seconds(20);
         assertThat(row().status()).isEqualTo("critical");
         assertThat(CheckDefinitions.all(state()))
@@ -634,7 +623,7 @@ class OwnedRegistrationsTest {
     }
 
     @Test
-    void restartingServerForwardsHeartbeatsBeforeItKnowsTheFeatureIsInUse() {
+    void restartingServerForwardsHeartbeatsBeforeItKnowsTheCheck() {
         cluster.delay(2);
         register("web", TTL);
         third.close();
@@ -645,13 +634,6 @@ class OwnedRegistrationsTest {
         cluster.resume(2);
         seconds(2);
         assertThat(beat.value()).isTrue();
-    }
-
-    private void restartThird(ServerRelease release) {
-        third.close();
-        cluster.release = release;
-        third = start(2);
-        seconds(2);
     }
 
     /** All work runs on this thread, and a scan of the node would allocate in proportion to its size. */

@@ -16,14 +16,12 @@ import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.config.entry.ControlledEntry;
 import dev.praetor.model.config.entry.ResourceReference;
 import dev.praetor.model.config.gateway.BoundAPIGatewayConfigEntry;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.ConfigMethods;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.server.TestServer;
 import dev.praetor.state.config.ConfigTables;
 import dev.praetor.state.config.FindEntries;
-import dev.praetor.state.feature.UsedFeatures;
 import dev.praetor.state.gateway.ListGatewayServices;
 import dev.praetor.state.table.StateReader;
 import java.time.Duration;
@@ -134,21 +132,17 @@ class ApiGatewayControllerTest {
     }
 
     @Test
-    void aGrpcServiceNeedsAnHttp2ListenerAndTheGatedFeature() {
+    void aGrpcServiceNeedsAnHttp2Listener() {
         write("service-defaults", "rpc", Map.of("Protocol", "grpc"));
         write("service-defaults", "web", Map.of("Protocol", "http"));
         gateway(Map.of("Protocol", "http"));
         httpRoute("rpc", "a.example", "rpc");
         httpRoute("web", "b.example", "web");
         assertThat(boundRoutes()).containsExactly("web");
-        assertThat(UsedFeatures.contains(server.node.consensus().snapshot(), Feature.PROXY_OPTIONS))
-                .isFalse();
 
         gateway(Map.of("Protocol", "grpc"));
 
         assertThat(boundRoutes()).containsExactly("rpc", "web");
-        assertThat(UsedFeatures.contains(server.node.consensus().snapshot(), Feature.PROXY_OPTIONS))
-                .isTrue();
     }
 
     @Test

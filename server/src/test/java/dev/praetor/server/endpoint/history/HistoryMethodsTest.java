@@ -10,7 +10,6 @@ import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.catalog.IndexedCheckServiceNodes;
 import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.config.entry.ServiceConfigEntry;
-import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.history.Author;
 import dev.praetor.model.history.HistoryException;
 import dev.praetor.model.history.HistoryRecord;
@@ -43,7 +42,6 @@ import dev.praetor.server.TestCluster;
 import dev.praetor.server.TestRestores;
 import dev.praetor.server.TestServer;
 import dev.praetor.server.journal.Position;
-import dev.praetor.state.feature.UsedFeatures;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -319,11 +317,6 @@ class HistoryMethodsTest {
         assertThat(rollBack(secret, "app/b", deleted, "").error()).contains("Permission denied");
 
         String erase = "'Names': {'Name': 'app/b-hidden'}";
-        assertThat(ErrorCode.parse(
-                        start(leader, HistoryMethods.ERASE, ROOT, erase).error()))
-                .isEqualTo(ErrorCode.FEATURE_UNAVAILABLE);
-        cluster.start(2);
-        leader.advance(Duration.ofSeconds(3));
         asRoot(HistoryMethods.ERASE, erase);
         assertThat(readAt(secret, "app/", created).value().entries()).hasSize(2);
         assertThat(status(readAt(ROOT, "app/", created))).isEqualTo(410);
@@ -446,7 +439,7 @@ class HistoryMethodsTest {
     }
 
     @Test
-    void rollsBackAFolderInOneWriteWithoutUsingAGatedFeature() {
+    void rollsBackAFolderInOneWrite() {
         put("app/changed", "1");
         put("app/deleted", "1");
         long good = put("app/same", "1");
@@ -464,7 +457,6 @@ class HistoryMethodsTest {
                 .allMatch(record ->
                         record.index() == index() && record.author().cause().equals("rollback"));
         assertThat(rollBack(ROOT, "app/", good, "").value()).isEqualTo(new RollbackResponse(bad + 2, 0));
-        assertThat(UsedFeatures.names(leader.node.consensus().snapshot())).isEmpty();
     }
 
     @Test

@@ -161,7 +161,6 @@ class SyncTest {
 
     @Test
     void aListsIndexIsAValidCasAfterATakeoverButNotAfterARestore() {
-        TestRestores.useKeyIndexes(leader);
         write("set", "shop/other", "1", 0);
         TestRestores.takeOverCurrentState(leader);
         write("set", "elsewhere", "1", 0);

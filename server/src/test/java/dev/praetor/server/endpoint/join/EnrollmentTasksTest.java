@@ -6,7 +6,7 @@ import dev.praetor.consensus.Consensus;
 import dev.praetor.model.acl.ACLLink;
 import dev.praetor.model.acl.ACLPolicy;
 import dev.praetor.model.acl.ACLPolicyBatchDeleteRequest;
-import dev.praetor.model.feature.Features;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.join.CaRotation;
 import dev.praetor.model.join.CaRotationCommand;
 import dev.praetor.model.join.CaRotationOptions;
@@ -59,7 +59,7 @@ class EnrollmentTasksTest {
     }
 
     private TestServer start(int number, List<ServerModule> modules) {
-        cluster.release = new ServerRelease(Features.SUPPORTED, modules);
+        cluster.release = new ServerRelease(ClusterVersion.NEWEST, modules);
         return cluster.start(number);
     }
 

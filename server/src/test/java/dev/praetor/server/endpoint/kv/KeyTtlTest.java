@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.base.Bytes;
 import dev.praetor.consensus.Consensus;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.kv.DirEntryBuilder;
 import dev.praetor.model.kv.ExpiringKeyRequest;
@@ -23,7 +22,6 @@ import dev.praetor.server.TestRestores;
 import dev.praetor.server.TestServer;
 import dev.praetor.server.route.AppliedIndex;
 import dev.praetor.state.command.Command;
-import dev.praetor.state.feature.UsedFeatures;
 import dev.praetor.state.kv.Deadlines;
 import dev.praetor.state.system.SystemStateModule;
 import java.time.Duration;
@@ -146,8 +144,6 @@ class KeyTtlTest {
                         Consensus.ANY_TERM);
         server.advance(Duration.ofSeconds(2));
         assertThat(server.get("a").entries()).hasSize(1);
-        assertThat(UsedFeatures.contains(server.node.consensus().snapshot(), Feature.TTL))
-                .isTrue();
         assertThat(Deadlines.all(server.node.consensus().snapshot())).isEmpty();
     }
 

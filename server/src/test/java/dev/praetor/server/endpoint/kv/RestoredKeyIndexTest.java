@@ -3,12 +3,16 @@ package dev.praetor.server.endpoint.kv;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.base.Bytes;
+import dev.praetor.model.feature.ClusterVersion;
+import dev.praetor.model.feature.FinishUpgradeRequest;
 import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.kv.DirEntryBuilder;
 import dev.praetor.model.kv.KVSRequest;
 import dev.praetor.model.request.KeyListRequest;
 import dev.praetor.model.request.KeyRequest;
+import dev.praetor.protocol.FeatureMethods;
 import dev.praetor.protocol.KvMethods;
+import dev.praetor.server.TestCluster;
 import dev.praetor.server.TestRestores;
 import dev.praetor.server.TestServer;
 import dev.praetor.state.kv.KeyReads;
@@ -19,14 +23,19 @@ import org.junit.jupiter.api.Test;
 
 class RestoredKeyIndexTest {
 
+    private static final FinishUpgradeRequest FINISH = new FinishUpgradeRequest("", TestServer.NO_TOKEN);
     private static final Bytes FOLDER = Bytes.of("db/");
     private static final String KEY = "db/leader";
 
-    private final TestServer server = new TestServer();
+    private final TestServer server = new TestCluster(1, ClusterVersion.V3.names()).start(0);
 
     @AfterEach
     void close() {
         server.close();
+    }
+
+    private void finishUpgrade() {
+        server.call(FeatureMethods.FINISH_UPGRADE, FINISH);
     }
 
     private static DirEntry row(TestServer on) {
@@ -60,7 +69,7 @@ class RestoredKeyIndexTest {
 
     @Test
     void aTakeoverChangesNoIndex() {
-        TestRestores.useKeyIndexes(server);
+        finishUpgrade();
         server.put(KEY, "pg1");
         DirEntry before = row(server);
         TestRestores.takeOverCurrentState(server);
@@ -79,8 +88,9 @@ class RestoredKeyIndexTest {
 
     @Test
     void aRestoreRejectsAnEarlierIndexThatHappensToMatch() {
-        try (TestServer other = new TestServer()) {
-            List.of(server, other).forEach(TestRestores::useKeyIndexes);
+        try (TestServer other = new TestCluster(1, ClusterVersion.V3.names()).start(0)) {
+            finishUpgrade();
+            other.call(FeatureMethods.FINISH_UPGRADE, FINISH);
             server.put(KEY, "seen");
             other.put(KEY, "unseen");
             DirEntry before = row(server);
@@ -108,7 +118,7 @@ class RestoredKeyIndexTest {
         long floor = server.get(KEY).meta().index();
         var open = server.watch(KEY, floor);
 
-        TestRestores.useKeyIndexes(server);
+        finishUpgrade();
 
         assertThat(server.get(KEY).meta().index())
                 .isEqualTo(server.listIndex("db/"))
@@ -122,7 +132,7 @@ class RestoredKeyIndexTest {
     @Test
     void aRestoreSharesEqualValuesThatHaveOtherIndexes() {
         try (TestServer other = new TestServer()) {
-            TestRestores.useKeyIndexes(server);
+            finishUpgrade();
             List.of(server, other).forEach(each -> each.put(KEY, "same"));
             Bytes value = row(server).value();
             TestRestores.restore(other, server);

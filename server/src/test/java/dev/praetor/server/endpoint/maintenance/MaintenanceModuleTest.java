@@ -17,8 +17,6 @@ import dev.praetor.model.catalog.MaintenanceOrder;
 import dev.praetor.model.catalog.NodeServiceBuilder;
 import dev.praetor.model.catalog.RegisterRequestBuilder;
 import dev.praetor.model.error.ErrorCode;
-import dev.praetor.model.feature.Feature;
-import dev.praetor.model.feature.Features;
 import dev.praetor.model.maintenance.MaintenanceReply;
 import dev.praetor.model.maintenance.MaintenanceRequest;
 import dev.praetor.model.maintenance.MaintenanceUpdate;
@@ -27,20 +25,16 @@ import dev.praetor.model.request.NodeSpecificRequest;
 import dev.praetor.protocol.CatalogMethods;
 import dev.praetor.rpc.NotLeaderException;
 import dev.praetor.server.FakeGossip;
-import dev.praetor.server.ServerRelease;
 import dev.praetor.server.TestCluster;
 import dev.praetor.server.TestServer;
 import dev.praetor.server.TestServer.Call;
 import dev.praetor.server.members.ServerTags;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.catalog.CatalogReads;
-import dev.praetor.state.feature.UsedFeatures;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -85,7 +79,6 @@ class MaintenanceModuleTest {
 
         step(order, SAVED);
         assertThat(call.value()).isEqualTo(MaintenanceReply.changed("agent", ""));
-        assertThat(UsedFeatures.contains(state(), Feature.REMOTE_MAINTENANCE)).isFalse();
     }
 
     @Test
@@ -213,15 +206,6 @@ class MaintenanceModuleTest {
         assertThat(set("web1", "web", true, "").value().missing()).isTrue();
         assertThat(read().maintenance()).isNull();
         assertThat(reason("web1")).isNull();
-    }
-
-    @Test
-    void olderServerFailsTheRequest() {
-        Set<Feature> older = new HashSet<>(Features.SUPPORTED);
-        older.remove(Feature.REMOTE_MAINTENANCE);
-        cluster.release = new ServerRelease(older, List.of());
-        cluster.start(2);
-        assertThat(drain().error()).contains("\"remote-maintenance\" requires an upgrade of server-2");
     }
 
     @Test

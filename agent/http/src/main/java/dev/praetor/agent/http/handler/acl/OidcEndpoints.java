@@ -49,7 +49,7 @@ record OidcEndpoints(AclApi acl) {
                 .handler(acl.endpoint(this::callback));
     }
 
-    /** Fails with the gate's error unless every server supports OIDC, even if the leader is one that does not. */
+    /** Fails unless the servers support OIDC. */
     Reply<?> requireSupport(Request request) {
         return methods(request);
     }

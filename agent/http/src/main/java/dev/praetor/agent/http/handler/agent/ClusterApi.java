@@ -118,6 +118,7 @@ public record ClusterApi(Api api, BooleanSupplier enabled, Executor executor) {
                 : cause;
     }
 
+    /** A leader of 0.8.0 rejects these methods before their first use while a server is down. */
     private static boolean isGated(Throwable cause) {
         return ErrorCode.of(cause) == ErrorCode.FEATURE_UNAVAILABLE;
     }

@@ -10,7 +10,7 @@ import dev.praetor.model.wire.Codecs;
 import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.protocol.FeatureMethods;
 
-/** {@code PUT /v1/praetor/finish-upgrade}: enables the features that an upgrade alone leaves off. */
+/** {@code PUT /v1/praetor/finish-upgrade}: raises the cluster version to the newest. */
 record FinishUpgrade(PraetorCalls calls) implements Handler {
     @Override
     public Reply<Response> handle(Request request) {

@@ -16,7 +16,7 @@ import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.protocol.FeatureMethods;
 import java.util.List;
 
-/** {@code GET /v1/praetor/features}: the features that every server supports or, with {@code used}, those in use. */
+/** {@code GET /v1/praetor/features}: the features that every server supports or, with {@code used}, the version. */
 final class ListFeatures implements Handler {
 
     private final Handler read;

@@ -32,11 +32,11 @@ public final class PraetorEndpoints {
                 .returns(Map.class)
                 .onWorker()
                 .handler(new OpenApiRead());
-        routes.get("/v1/praetor/features", "List the available or used gated features")
+        routes.get("/v1/praetor/features", "List the available features, or read the cluster version")
                 .query(READ, "used")
                 .returns(String[].class, FeatureUsage.class)
                 .handler(new ListFeatures(api));
-        routes.put("/v1/praetor/finish-upgrade", "Enable the features that prevent a downgrade")
+        routes.put("/v1/praetor/finish-upgrade", "Raise the cluster version")
                 .query(DATACENTER)
                 .returns(boolean.class)
                 .handler(new FinishUpgrade(calls));

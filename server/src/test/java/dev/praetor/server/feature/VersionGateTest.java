@@ -13,11 +13,11 @@ import dev.praetor.consensus.Member;
 import dev.praetor.consensus.Submission;
 import dev.praetor.consensus.local.LocalCluster;
 import dev.praetor.consensus.local.LocalConsensus;
-import dev.praetor.model.feature.Feature;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.server.RunToCompletion;
+import dev.praetor.server.TestCluster;
 import dev.praetor.server.module.CommitListeners;
 import dev.praetor.state.command.Command;
-import dev.praetor.state.feature.UsedFeatures;
 import dev.praetor.state.kv.KeyStateModule;
 import dev.praetor.state.machine.StateMachine;
 import java.time.Duration;
@@ -33,9 +33,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The gate on three Raft nodes. The test delivers each response from a peer, so it controls every interleaving. */
-class FeatureGateTest {
+class VersionGateTest {
 
     private static final Duration ELECTION = Duration.ofSeconds(1);
+    private static final Set<String> OLD = Set.copyOf(Widgets.PREVIOUS.names());
     private static final Member JOINING = new Member("d", "d:8300", false);
 
     private final ManualClock clock = new ManualClock();
@@ -50,21 +51,20 @@ class FeatureGateTest {
             ELECTION);
     private final Map<String, Set<String>> reported = new HashMap<>();
     private final Queue<Runnable> responses = new ArrayDeque<>();
-    private final Map<String, FeatureGate> gates = new HashMap<>();
+    private final Map<String, VersionGate> gates = new HashMap<>();
     private int requests;
-    private Consensus leader;
+    private VersionGate leader;
 
     @BeforeEach
     void start() {
         for (String id : List.of("a", "b", "c")) {
-            Consensus raft = LocalConsensus.start(id, cluster, new StateMachine(), new CommitListeners(), executor);
-            gates.put(
-                    id,
-                    new FeatureGate(
-                            id, Set.of(Widgets.FEATURE), raft, this::fetch, name -> name, () -> true, clock, executor));
-            reported.put(id, Set.of("widgets"));
+            StateMachine machine = new StateMachine();
+            machine.restore(TestCluster.firstState(machine.snapshot(), Widgets.PREVIOUS.names()));
+            Consensus raft = LocalConsensus.start(id, cluster, machine, new CommitListeners(), executor);
+            gates.put(id, new VersionGate(id, ClusterVersion.NEWEST, raft, this::fetch, name -> name, executor));
+            reported.put(id, Set.copyOf(ClusterVersion.NEWEST.names()));
         }
-        reported.put("d", Set.of());
+        reported.put("d", OLD);
         timers.advance(ELECTION);
         leader = gates.get("a");
     }
@@ -107,140 +107,106 @@ class FeatureGateTest {
         return Submission.error(write.getFirst());
     }
 
-    private void assertUnused() {
+    private void assertNotRaised() {
         gates.values().forEach(gate -> {
-            assertThat(UsedFeatures.names(gate.snapshot())).isEmpty();
+            assertThat(gate.version()).isEqualTo(Widgets.PREVIOUS);
             assertThat(Widgets.count(gate.snapshot())).isZero();
         });
     }
 
     @Test
-    void ungatedWriteSendsNoRequest() {
+    void olderCommandSendsNoRequest() {
         var write = outcome(leader.apply(new Command(KeyStateModule.KVS, Widgets.put("k")), Consensus.ANY_TERM));
+
         assertThat(error(write)).isEmpty();
         assertThat(requests).isZero();
-        assertThat(UsedFeatures.names(leader.snapshot())).isEmpty();
+        assertThat(leader.version()).isEqualTo(Widgets.PREVIOUS);
     }
 
     @Test
-    void featureThatWasUsedAheadNeedsNoResponseLater() {
-        var used = outcome(gates.get("a").use(Widgets.FEATURE));
-        deliverAll();
-        assertThat(used).singleElement().isInstanceOf(Outcome.Success.class);
+    void newerCommandIsRejectedUntilTheRaiseAndThenNeedsNoResponse() {
+        assertThat(error(write("1"))).contains("\"WIDGET\" needs cluster version", "finish-upgrade");
+        assertNotRaised();
 
+        var raise = outcome(leader.raise());
+        deliverAll();
         reported.remove("c");
-        assertThat(error(write("1"))).isEmpty();
-    }
-
-    @Test
-    void firstUseIsRecordedOnceAndBeforeTheCommands() {
-        long before = leader.stats().lastLogIndex();
-        var writes = List.of(write("1"), write("2"), write("3"));
-        deliverAll();
-
-        assertThat(writes)
-                .map(write -> ((Submission.Applied) ((Outcome.Success<Submission>) write.getFirst()).value()).index())
-                .containsExactly(before + 2, before + 3, before + 4);
-        assertThat(UsedFeatures.names(gates.get("c").snapshot())).containsExactly("widgets");
         int sent = requests;
-        assertThat(error(write("4"))).isEmpty();
+
+        assertThat(raise).containsExactly(new Outcome.Success<>(true));
+        assertThat(gates.get("c").version()).isEqualTo(ClusterVersion.NEWEST);
+        assertThat(error(write("1"))).isEmpty();
+        assertThat(outcome(leader.raise())).containsExactly(new Outcome.Success<>(false));
         assertThat(requests).isEqualTo(sent);
     }
 
     @Test
-    void commandNeedsItsOwnFeatureAndThatOfItsType() {
-        reported.put("b", Set.of());
-        for (Command command : List.of(
-                new Command(KeyStateModule.KVS, Widgets.put("k"), Widgets.FEATURE),
-                new Command(Widgets.COMMAND, Widgets.put("k"), Feature.BASELINE))) {
-            var write = outcome(leader.apply(command, Consensus.ANY_TERM));
-            deliverAll();
-            assertThat(error(write)).endsWith("\"widgets\" requires an upgrade of b");
-        }
-        assertUnused();
-    }
-
-    @Test
-    void rejectedWritesShareSurveys() {
+    void raiseNamesEveryServerThatPreventsIt() {
+        reported.put("b", OLD);
         reported.remove("c");
-        List<List<Outcome<Submission>>> writes =
-                Stream.generate(() -> write("k")).limit(100).toList();
+
+        var raise = outcome(leader.raise());
         deliverAll();
-        assertThat(writes).allSatisfy(write -> assertThat(error(write)).contains("requires a response from c"));
-        assertThat(requests).as("two surveys of two peers").isEqualTo(4);
+
+        assertThat(cause(raise)).hasMessageEndingWith("a response from c (start or remove it) and an upgrade of b");
+        assertNotRaised();
     }
 
     @Test
-    void serverThatJoinsBeforeTheFinalSurveyIsSurveyed() {
-        var write = write("k");
-        assertThat(outcome(leader.addMember(JOINING))).containsExactly(Outcome.done());
+    void raiseWaitsForAJoiningServerAndAsksItToo() {
+        var join = outcome(leader.addMember(JOINING));
+        var raise = outcome(leader.raise());
         deliverAll();
-        assertThat(error(write)).endsWith("requires an upgrade of d");
-        assertUnused();
+
+        assertThat(join).containsExactly(Outcome.done());
+        assertThat(cause(raise)).hasMessageEndingWith("requires an upgrade of d");
+        assertNotRaised();
     }
 
     @Test
-    void serverThatJoinsDuringTheFinalSurveyWaitsAndIsRejected() {
-        var write = write("k");
-        deliverRound();
+    void serverThatJoinsDuringARaiseWaitsAndIsRejected() {
+        var raise = outcome(leader.raise());
         var join = outcome(leader.addMember(JOINING));
         assertThat(join).isEmpty();
         deliverAll();
 
-        assertThat(error(write)).isEmpty();
-        assertThat(((Outcome.Failure<Void>) join.getFirst()).cause())
-                .isInstanceOf(MissingFeaturesException.class)
-                .hasMessageEndingWith("features that the cluster uses: widgets");
+        assertThat(raise).containsExactly(new Outcome.Success<>(true));
+        assertThat(cause(join)).isInstanceOf(MissingFeaturesException.class);
         assertThat(leader.members()).doesNotContain(JOINING);
     }
 
     @Test
-    void unreachableServerIsNotAdmittedAfterFirstUse() {
-        write("k");
-        deliverAll();
+    void unreachableServerIsNotAdmitted() {
         reported.remove("d");
+
         var join = outcome(leader.addMember(JOINING));
         deliverAll();
+
         assertThat(join.getFirst()).isInstanceOf(Outcome.Failure.class);
         assertThat(leader.members()).doesNotContain(JOINING);
     }
 
     @Test
-    void surveyFromAnEarlierTermOpensNothing() {
-        var write = write("k");
-        deliverRound();
+    void responsesFromAnEarlierTermRaiseNothing() {
+        var raise = outcome(leader.raise());
+        List<Runnable> delayed = List.copyOf(responses);
+        responses.clear();
+
         leader.transferLeadership("b");
         Consensus interim = gates.get("b");
-        assertThat(outcome(interim.addMember(JOINING))).containsExactly(Outcome.done());
+        var join = outcome(interim.addMember(JOINING));
+        deliverAll();
+        assertThat(join).containsExactly(Outcome.done());
         interim.transferLeadership("a");
         assertThat(leader.leadership().leading()).isTrue();
-        deliverAll();
+        delayed.forEach(Runnable::run);
 
-        assertThat(error(write)).isNotEmpty();
-        assertUnused();
+        assertThat(cause(raise)).hasMessage("the leader's term changed");
+        assertNotRaised();
     }
 
-    @Test
-    void taskOfAnEarlierTermDoesNotCauseAFirstUse() {
-        long earlierTerm = leader.leadership().term() - 1;
-        var write = outcome(leader.apply(new Command(Widgets.COMMAND, Widgets.put("k")), earlierTerm));
-        deliverAll();
-        assertThat(error(write)).isEqualTo("node is not the leader");
-        assertUnused();
-    }
-
-    @Test
-    void gatedMethodsReuseARecentSurvey() {
-        FeatureGate gate = gates.get("a");
-        outcome(gate.require(Widgets.FEATURE));
-        deliverAll();
-        reported.put("c", Set.of());
-        assertThat(outcome(gate.require(Widgets.FEATURE))).containsExactly(Outcome.done());
-
-        timers.advance(Duration.ofSeconds(2));
-        var later = outcome(gate.require(Widgets.FEATURE));
-        deliverAll();
-        assertThat(((Outcome.Failure<Void>) later.getFirst()).cause()).hasMessageEndingWith("an upgrade of c");
+    private static Throwable cause(List<? extends Outcome<?>> outcome) {
+        return ((Outcome.Failure<?>) outcome.getFirst()).cause();
     }
 
     /** A default method that is not forwarded would compile, and silently do nothing. */
