@@ -333,7 +333,8 @@ public final class RecoveryModule implements ServerModule {
                 .ifPresent(findings::add);
         findings.addAll(MissingServers.of(context).findings());
         if (!context.consensus().leadership().leaderId().isEmpty() && isUpgradeUnfinished(context)) {
-            findings.add(Problem.UPGRADE_UNFINISHED.observed(missingUntilFinished(context.versionGate().version())));
+            findings.add(Problem.UPGRADE_UNFINISHED.observed(
+                    missingUntilFinished(context.versionGate().version())));
         }
         return findings;
     }

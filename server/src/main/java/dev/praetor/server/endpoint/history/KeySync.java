@@ -145,7 +145,8 @@ record KeySync(JournalView view, SyncRequest request, Permissions permissions, b
         Predicate<Bytes> inDoubt = request.ownKeys()
                 ? key -> own.contains(key) && KeyReads.knownChange(view.state(), key) == 0
                 : access::isKeyVisible;
-        if (stateDecides
+        // A later write under the prefix covers a reaped deletion, but is no conflict for a request with own keys.
+        if ((stateDecides && !request.ownKeys())
                 || KeyReads.lastReaped(view.state()) <= cas
                 || (request.ownKeys() && own.stream().noneMatch(inDoubt))) {
             return;
