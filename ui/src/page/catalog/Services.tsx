@@ -100,7 +100,7 @@ function columnsOf(rows: readonly ServiceRow[], cause: Column<ServiceRow> | unde
     return [
         ...COLUMNS.map(narrowIf(rows.every((row) => row.name.length <= SHORT && !hasOrigin(row)))),
         cause,
-        ...tags.map(narrowIf(rows.every((row) => row.tags.join('    ').length <= SHORT))),
+        ...tags.map(narrowIf(rows.every((row) => row.tags.join('  ').length <= SHORT))),
     ];
 }
 

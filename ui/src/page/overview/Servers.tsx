@@ -110,7 +110,9 @@ export function Servers({
                         <p class="soft text">
                             {server.Address} · {versions.get(server.Name) ?? apiVersion(server.Version)}
                             {server.RedundancyZone && ` · zone ${server.RedundancyZone}`}
-                            {server.Status !== 'leader' && isCurrent && ` · last contact ${server.LastContact}`}
+                            {server.Status !== 'leader' &&
+                                isCurrent &&
+                                ` · last\u00a0contact\u00a0${server.LastContact}`}
                         </p>
                     </li>
                 ))}

@@ -53,6 +53,7 @@ final class VerdictAgreementTest {
             // After a restart, gossip knows nothing of s2.
             awaitVerdict(s1.useToken(root).start(), 1, "warning", MISSING);
             Fix removal = doctor.finds(Problem.SERVER_MISSING, "force-leave -prune s2");
+            assertThat(doctor.report()).noneMatch(each -> each.knownProblems().contains(Problem.TOO_FEW_SERVERS));
             removal.run();
             removal.clears();
             awaitVerdict(s1, 0, "passing", PASSING);

@@ -65,8 +65,9 @@ public enum Problem {
     LONG_GC_PAUSE("gc", "warn"),
     /** The voters that do not respond. */
     VOTERS_DOWN("quorum", "warn"),
-    /** The servers. */
+    /** The servers. The same holds for the next one. */
     SERVER_MISSING("quorum", "warn"),
+    SERVER_NOT_REVOKED("certificates", "warn"),
     TOO_FEW_SERVERS("quorum", "warn"),
     VERSIONS_DIFFER("versions", "warn"),
     UPGRADE_UNFINISHED("upgrade", "warn"),
@@ -82,8 +83,6 @@ public enum Problem {
     SETTING_OVERRIDDEN("settings", "warn"),
     SETTING_NOT_RESTORED("settings", "warn"),
     SETTING_UNUSABLE("settings", "warn"),
-    /** The servers. */
-    SERVER_NOT_REVOKED("certificates", "warn"),
     /** The nodes that it waits for and that are not running. */
     CA_ROTATION_UNFINISHED("certificates", "warn"),
     CA_EXPIRING("certificates", "warn"),
@@ -222,8 +221,9 @@ public enum Problem {
             case QUORUM_LOST, RECOVERY_BLOCKED, NO_LEADER ->
                 cause == CA_EXPIRED || cause == RPC_CERTIFICATE_EXPIRED || cause == HISTORIES_CONFLICT;
             case HEARTBEATS_FAILING, SERVERS_UNREACHABLE -> cause == CA_EXPIRED || cause == RPC_CERTIFICATE_EXPIRED;
-            case GOSSIP_ISOLATED, MIGRATION_PAUSED, VOTERS_DOWN, TOO_FEW_SERVERS, PEERING_FAILING, PROXY_DISCONNECTED ->
+            case GOSSIP_ISOLATED, MIGRATION_PAUSED, VOTERS_DOWN, PEERING_FAILING, PROXY_DISCONNECTED ->
                 cause.meansNoLeader();
+            case TOO_FEW_SERVERS -> cause.meansNoLeader() || cause == SERVER_MISSING || cause == SERVER_NOT_REVOKED;
             case CONFIG_PENDING -> cause.meansNoLeader();
             case UPGRADE_UNFINISHED -> cause.meansNoLeader() || cause == VOTERS_DOWN || cause == VERSIONS_DIFFER;
             case PRIMARY_UNREACHABLE, DATACENTER_UNREACHABLE, SERVER_WITHOUT_ROUTE ->

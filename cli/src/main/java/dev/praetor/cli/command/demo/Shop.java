@@ -39,13 +39,15 @@ final class Shop implements Closeable {
     void start(Narrator narrator) throws IOException, ClientException, InterruptedException {
         api.write(DATABASE_KEY, ShopInstance.DATABASE);
         api.write(PRICE_KEY, "25.00");
+        List<String> ids = List.of("shop-1", "shop-2", "shop-3");
+        copyFiles(ids);
         List<Workspace.Child> mirrors = new ArrayList<>();
-        for (String id : List.of("shop-1", "shop-2", "shop-3")) {
+        for (String id : ids) {
             ShopInstance instance = ShopInstance.start(workspace.path(id + "/current"));
             instances.put(id, instance);
             api.send("PUT", "/v1/agent/service/register", """
                 {"Name": "shop", "ID": "%1$s", "Port": %2$s,
-                 "Check": {"HTTP": "http://127.0.0.1:%2$s/", "Interval": "1s", "Timeout": "3s"}}
+                 "Check": {"HTTP": "http://127.0.0.1:%2$s/", "Interval": "1s", "Timeout": "3s", "Status": "passing"}}
                 """.formatted(id, instance.port()));
             String command = "kv mirror -service-id=" + id + " " + PREFIX + " " + id;
             narrator.command(command + " &");
@@ -57,6 +59,19 @@ final class Shop implements Closeable {
                 mirrors,
                 () -> countHealthy() == instances.size()
                         && api.get(reports).objects().size() == instances.size());
+    }
+
+    /** An instance fails without its files, which would start the web UI's health chart with an outage. */
+    private void copyFiles(List<String> ids) throws IOException, InterruptedException {
+        List<Workspace.Child> copies = new ArrayList<>();
+        for (String id : ids) {
+            copies.add(cluster.startCommand(id, "kv mirror -once " + PREFIX + " " + id));
+        }
+        for (Workspace.Child copy : copies) {
+            if (copy.await() != 0) {
+                throw new IOException("cannot copy the files of " + copy.name() + ":\n" + copy.tail());
+            }
+        }
     }
 
     /** Acts as one customer. It calls only the demo's own instances, whatever else the user has registered. */

@@ -14,11 +14,12 @@ record Tour(Workspace workspace, DemoPorts ports, Timers timers, Narrator narrat
         long start = System.nanoTime();
         narrator.heading("Starting a cluster on 127.0.0.1, with TLS and ACLs. Ctrl-C removes it.");
         DemoCluster cluster = DemoCluster.start(workspace, ports, timers, narrator);
+        String link = cluster.createLoginLink();
         try (Shop shop = new Shop(workspace, cluster, timers)) {
             shop.start(narrator);
             cluster.awaitVoters();
             try (Traffic traffic = Traffic.start(shop::order)) {
-                welcome(cluster, Duration.ofNanos(System.nanoTime() - start));
+                welcome(cluster, link, Duration.ofNanos(System.nanoTime() - start));
                 return take(List.of(
                         new InstanceCrash(workspace, ports, cluster.api(), narrator),
                         new LeaderCrash(cluster, traffic, narrator),
@@ -28,7 +29,7 @@ record Tour(Workspace workspace, DemoPorts ports, Timers timers, Narrator narrat
         }
     }
 
-    private void welcome(DemoCluster cluster, Duration startup) throws ClientException {
+    private void welcome(DemoCluster cluster, String link, Duration startup) {
         narrator.heading("\nReady in " + Narrator.format(startup) + ".");
         narrator.say("""
             Three servers and a client agent are running, with three instances of a shop.
@@ -45,7 +46,7 @@ record Tour(Workspace workspace, DemoPorts ports, Timers timers, Narrator narrat
                         Narrator.quote(cluster.tokenFile().toString()),
                         Narrator.quote(System.getProperty("praetor.launcher", "praetor")),
                         workspace.path(""),
-                        cluster.createLoginLink()));
+                        link));
     }
 
     private boolean take(List<Step> steps) throws IOException, ClientException, InterruptedException {
