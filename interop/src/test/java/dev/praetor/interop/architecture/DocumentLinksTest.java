@@ -25,6 +25,9 @@ final class DocumentLinksTest {
     private static final String INDEX = "docs/README.md";
     private static final Pattern EXTERNAL = Pattern.compile("[a-z][a-z+.-]*:.*");
 
+    /** Marks a page that only keeps a released citation working. */
+    private static final String MOVED = "\n\nThis page has moved to ";
+
     private static final String SAMPLE_PAGE = """
         # Keys
         ## Limits
@@ -157,6 +160,7 @@ final class DocumentLinksTest {
                 .collect(toSet());
         return project.markdown().stream()
                 .filter(file -> file.startsWith("docs/") && !file.equals(INDEX) && !listed.contains(file))
+                .filter(file -> !project.read(file).contains(MOVED))
                 .toList();
     }
 
