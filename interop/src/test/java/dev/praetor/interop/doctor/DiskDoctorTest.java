@@ -54,14 +54,13 @@ final class DiskDoctorTest {
         library = FaultLibrary.compile(directory).orElseThrow().file();
         for (int number = 1; number <= 3; number++) {
             Node server = new Node(directory, "s" + number, "127.0.0." + number).configure("role", """
-                server = true
-                bootstrap_expect = 3
+                acl { tokens { agent_recovery = "recovery" } }
                 performance { raft_multiplier = 5 }
                 telemetry { prometheus_retention_time = "1h", disable_hostname = true }
                 """);
             Files.write(server.file("faults"), new byte[4096]);
             servers.add(server);
-            launch(server.retryJoin(servers.getFirst()));
+            launch(number == 1 ? server.init() : server.joinAsServer(servers.getFirst()));
         }
         awaitTolerance(servers.getFirst(), 1);
     }
@@ -168,7 +167,10 @@ final class DiskDoctorTest {
         process(after(damaged)).kill();
         Files.delete(damaged.file("data/consensus/log/CURRENT"));
         launch(damaged);
-        Fix waiting = damaged.doctor().finds(Problem.DATA_DAMAGED, "Start the other servers");
+        // The tokens are among the damaged data.
+        eventually(() -> assertThat(damaged.doctor().run("doctor").output())
+                .contains("Raft data is damaged; send the request to a healthy server"));
+        Fix waiting = after(after(damaged)).doctor().finds(Problem.DATA_DAMAGED, "Start the other servers");
         awaitGauge(damaged, "damaged");
         launch(after(damaged));
         waiting.clears();
@@ -177,7 +179,7 @@ final class DiskDoctorTest {
         Fix aside = damaged.doctor().finds(Problem.DATA_SET_ASIDE, "-delete-set-aside");
         awaitGauge(damaged, "set_aside");
         eventually(() -> assertThat(damaged.file("data/consensus/repair")).doesNotExist());
-        aside.runWith("-yes " + damaged.file("data"));
+        aside.confirmWith(damaged.file("data"));
         aside.clears();
     }
 
@@ -241,13 +243,18 @@ final class DiskDoctorTest {
     }
 
     private void awaitGauge(Node server, String name) {
-        eventually(() -> assertThat(
-                        get(server, "/v1/agent/metrics?format=prometheus").body())
+        eventually(() -> assertThat(get(server, "/v1/agent/metrics?format=prometheus", "recovery")
+                        .body())
                 .contains("\nconsul_praetor_storage_" + name + " 1"));
     }
 
     private static HttpResponse<String> get(Node server, String path) {
+        return get(server, path, server.token());
+    }
+
+    private static HttpResponse<String> get(Node server, String path, String token) {
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.port("http") + path))
+                .header("X-Consul-Token", token)
                 .timeout(Duration.ofMinutes(1))
                 .build();
         try (HttpClient client =

@@ -139,6 +139,10 @@ public record Doctor(Map<String, String> environment) {
             return finding.message();
         }
 
+        String advice() {
+            return finding.fix();
+        }
+
         /** Runs the next suggested command, which must succeed at the first attempt, and returns its output. */
         public String run(String... moreFlags) {
             return doctor.run(Stream.concat(Stream.of(commands.remove().split(" ")), Stream.of(moreFlags))

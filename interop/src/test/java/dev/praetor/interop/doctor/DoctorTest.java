@@ -374,7 +374,7 @@ final class DoctorTest {
         assertThat(doctor.run("members").output()).containsPattern("c1 .*:0 +alive");
     }
 
-    private static void settingsDiffer(Node first, Node second) throws Exception {
+    static void settingsDiffer(Node first, Node second) throws Exception {
         second.configure("settings", "session_ttl_min = \"1s\"").start();
         Fix differ = second.doctor().finds(Problem.SETTINGS_DIFFER, "Set the same value");
         second.configure("settings", "");
@@ -461,10 +461,11 @@ final class DoctorTest {
     @Test
     @Cures({Problem.PEERING_FAILING, Problem.PEERING_TERMINATED})
     void peering() throws Exception {
-        Node east = node("east").configure("role", "server = true\nbootstrap = true\ndatacenter = \"east\"");
+        Node east = node("east").configure("role", "datacenter = \"east\"");
         east.configure("grpc", "ports { grpc_tls = %d }".formatted(east.port("grpc_tls")))
+                .init()
                 .start();
-        Node dialer = node("west").dev().start();
+        Node dialer = node("west").init().start();
         Doctor west = dialer.doctor();
         String token = east.doctor().prepare("peering", "generate-token", "-name=west");
         west.prepare("peering", "establish", "-name=east", "-peering-token=" + token);

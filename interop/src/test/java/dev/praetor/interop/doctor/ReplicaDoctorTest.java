@@ -10,8 +10,6 @@ import dev.praetor.interop.agent.TestAgent;
 import dev.praetor.interop.doctor.Doctor.Fix;
 import dev.praetor.model.doctor.Problem;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,11 +45,12 @@ final class ReplicaDoctorTest {
     @Test
     @Cures({Problem.REPLICAS_DISPUTED, Problem.REPLICA_DIFFERS})
     void divergedServerIsNamedAndRepairedOnceAMajorityAgrees() throws Exception {
-        Node s1 = launch(server("s1"));
-        Node s2 = launch(server("s2").retryJoin(s1));
-        Node s3 = server("s3").retryJoin(s1);
+        Node s1 = launch(server("s1").init());
+        Node s2 = launch(server("s2").joinAsServer(s1));
+        Node s3 = server("s3").joinAsServer(s1);
         launch(s3.configure("snapshots", "raft_snapshot_threshold = 1 raft_snapshot_interval = \"200ms\""));
         Doctor doctor = s1.doctor();
+        eventually(() -> assertThat(doctor.run("doctor").output()).contains("3 of 3 voters respond"));
         doctor.prepare("kv", "put", "key", RIGHT);
         assertThat(doctor.prepare(VERIFY)).contains("s3 agrees", "All servers have the same state");
         await().ignoreExceptions().until(() -> !snapshotsWithTheValue(s3).isEmpty());
@@ -86,7 +85,7 @@ final class ReplicaDoctorTest {
             fix.clears();
         }
         eventually(() ->
-                assertThat(metrics(s1)).contains("consul_praetor_replica_differs{server=\"s3\",table=\"kvs\"} 1"));
+                assertThat(s1.metrics()).contains("consul_praetor_replica_differs{server=\"s3\",table=\"kvs\"} 1"));
     }
 
     private void findDifferenceFromMajority(Doctor doctor) {
@@ -102,8 +101,6 @@ final class ReplicaDoctorTest {
     private Node server(String name) throws IOException {
         nodes.add(new Node(directory, name, "127.0.0." + (nodes.size() + 1)));
         return nodes.getLast().configure("role", """
-            server = true
-            bootstrap_expect = 3
             replica_check_interval = "0s"
             telemetry { prometheus_retention_time = "1h" }
             """);
@@ -126,13 +123,6 @@ final class ReplicaDoctorTest {
     private Node launch(Node node) {
         processes.put(node, node.launch());
         return node;
-    }
-
-    private static String metrics(Node node) throws IOException {
-        URI uri = URI.create("http://127.0.0.1:" + node.port("http") + "/v1/agent/metrics?format=prometheus");
-        try (InputStream in = uri.toURL().openStream()) {
-            return new String(in.readAllBytes(), ISO_8859_1);
-        }
     }
 
     private static List<Path> snapshotsWithTheValue(Node node) throws IOException {

@@ -31,15 +31,14 @@ final class SettingsDoctorTest {
         try (Node s1 = new Node(directory, "s1", "127.0.0.1");
                 Node s2 = new Node(directory, "s2", "127.0.0.2");
                 Node c1 = new Node(directory, "c1", "127.0.0.3")) {
-            s1.configure("role", "server = true\nbootstrap = true")
+            s1.init()
                     .configure("settings", EXCLUSIONS + "agentless { max_checks = 1000 }\n" + schedule("old-bucket"))
                     .start();
             assertThat(s1.doctor().prepare("reload", "-adopt")).startsWith("Configuration reloaded.");
             s1.doctor().prepare("snapshot", "save", snapshot);
 
-            s2.configure("role", "server = true")
+            s2.joinAsServer(s1)
                     .configure("settings", "agentless { max_checks = 5000 }\n" + schedule("new-bucket"))
-                    .retryJoin(s1)
                     .start();
             s2.doctor().finds(Problem.SETTING_OVERRIDDEN, "-adopt");
             eventually(() -> assertThat(s1.doctor().prepare("operator", "raft", "list-peers"))
@@ -73,7 +72,7 @@ final class SettingsDoctorTest {
 
             s2.configure("edit", "heartbeat_timeout = \"1s\"");
             assertRejected(s2, "heartbeat_timeout");
-            assertRejected(c1.retryJoin(s1).start(), "\"c1\" is a client agent");
+            assertRejected(c1.joinAsClient(s1).start(), "\"c1\" is a client agent");
         }
     }
 
@@ -86,14 +85,12 @@ final class SettingsDoctorTest {
                 schedule("backups").replace("embedded = true", "embedded = true\nsnapshot { recipients = [\"KEY\"] }");
         try (Node s1 = new Node(directory, "s1", "127.0.0.1");
                 Node s2 = new Node(directory, "s2", "127.0.0.2")) {
-            s1.configure("role", "server = true\nbootstrap = true")
-                    .configure("backup", block.replace("KEY", oldKey))
-                    .start();
+            s1.init().configure("backup", block.replace("KEY", oldKey)).start();
             eventually(
                     () -> assertThat(s1.doctor().run("doctor").output()).contains("The servers encrypt to " + oldKey));
-            s2.configure("role", "server = true\nperformance { raft_multiplier = 1 }")
+            s2.joinAsServer(s1)
+                    .configure("timing", "performance { raft_multiplier = 1 }")
                     .configure("backup", block.replace("KEY", newKey))
-                    .retryJoin(s1)
                     .start();
             eventually(() -> assertThat(s1.doctor().prepare("operator", "raft", "list-peers"))
                     .containsPattern("\ns2 .* true "));
@@ -113,8 +110,8 @@ final class SettingsDoctorTest {
     void keyRulesReachEveryServerAndNameTheDataThatPredatesThem() throws Exception {
         try (Node s1 = new Node(directory, "s1", "127.0.0.1");
                 Node s2 = new Node(directory, "s2", "127.0.0.2")) {
-            s1.configure("role", "server = true\nbootstrap = true").start();
-            s2.configure("role", "server = true").retryJoin(s1).start();
+            s1.init().start();
+            s2.joinAsServer(s1).start();
             s2.doctor().prepare("kv", "put", "shop/a.json", "{");
             s2.doctor().prepare("kv", "put", "logs/a", "x".repeat(5_000));
 
@@ -142,12 +139,13 @@ final class SettingsDoctorTest {
     void namesTheServiceThatRejectsOrIgnoresItsConfiguration() throws Exception {
         try (Node node = new Node(directory, "s1", "127.0.0.1");
                 HttpClient http = HttpClient.newHttpClient()) {
-            node.dev().start();
+            node.init().start();
             node.doctor().prepare("services", "register", "-name=shop");
             node.doctor().prepare("kv", "put", "shop/size", "none");
             URI api = URI.create("http://127.0.0.1:" + node.port("http") + "/v1/");
             String index = http.send(
                             HttpRequest.newBuilder(api.resolve("kv/shop/?recurse"))
+                                    .header("X-Consul-Token", node.token())
                                     .build(),
                             BodyHandlers.discarding())
                     .headers()
@@ -156,6 +154,7 @@ final class SettingsDoctorTest {
             String report = "{\"ServiceID\": \"shop\", \"Prefix\": \"shop/\", \"Status\": \"rejected\", \"Index\": "
                     + index + "}";
             HttpRequest put = HttpRequest.newBuilder(api.resolve("praetor/config-reports"))
+                    .header("X-Consul-Token", node.token())
                     .PUT(HttpRequest.BodyPublishers.ofString(report))
                     .build();
             assertThat(http.send(put, BodyHandlers.ofString()).body()).startsWith("true");
@@ -170,6 +169,7 @@ final class SettingsDoctorTest {
             assertThat(pending.message()).endsWith("\"shop\" on \"s1\" under \"shop/\"");
             http.send(
                     HttpRequest.newBuilder(api.resolve("praetor/config-reports?service-id=shop&prefix=shop/"))
+                            .header("X-Consul-Token", node.token())
                             .DELETE()
                             .build(),
                     BodyHandlers.discarding());

@@ -17,7 +17,6 @@ import dev.praetor.model.doctor.Finding;
 import dev.praetor.model.doctor.Problem;
 import dev.praetor.state.settings.SettingsTable;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -29,6 +28,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.CompletionException;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -45,6 +45,11 @@ final class SingleServerDoctorTest {
     private Path directory;
 
     private Node server() throws IOException {
+        return new Node(directory, "s1", "127.0.0.1").init();
+    }
+
+    /** For the problems that {@code init} rules out. */
+    private Node manualServer() throws IOException {
         return new Node(directory, "s1", "127.0.0.1").configure("role", "server = true\nbootstrap = true");
     }
 
@@ -62,7 +67,7 @@ final class SingleServerDoctorTest {
         Problem.CERTIFICATE_EXPIRING
     })
     void security() throws Exception {
-        try (Node server = server().start()) {
+        try (Node server = manualServer().start()) {
             Doctor doctor = server.doctor();
             Fix gossip = doctor.finds(Problem.GOSSIP_UNENCRYPTED, "Set it as encrypt");
             Fix tls = doctor.finds(
@@ -142,12 +147,8 @@ final class SingleServerDoctorTest {
     @Test
     @Cures(Problem.HISTORY_DOMINATED)
     void history() throws Exception {
-        try (Node server = server().configure("history", "history { max_bytes = 1048576 }")
-                .configure("acl", """
-                    acl { enabled = true, default_policy = "deny", tokens { initial_management = "root" } }
-                    """)
-                .useToken("root")
-                .start()) {
+        try (Node server =
+                server().configure("history", "history { max_bytes = 1048576 }").start()) {
             Doctor doctor = server.doctor();
             doctor.prepare("acl", "policy", "create", "-name=operator", "-rules=operator = \"read\"");
             doctor.prepare("acl", "token", "create", "-policy-name=operator", "-secret=" + NARROW);
@@ -301,11 +302,7 @@ final class SingleServerDoctorTest {
     @Test
     @Cures({Problem.REGISTRATION_REJECTED, Problem.NODE_UPDATE_REJECTED})
     void registration() throws Exception {
-        try (Node server = server().configure("acl", """
-            acl { enabled = true, default_policy = "deny", tokens { initial_management = "root", agent = "root" } }
-            """)
-                .configure("web", "service { id = \"web-1\", name = \"web\", token = \"unknown\" }")
-                .useToken("root")
+        try (Node server = server().configure("web", "service { id = \"web-1\", name = \"web\", token = \"unknown\" }")
                 .start()) {
             Doctor doctor = server.doctor();
             doctor.prepare("acl", "policy", "create", "-name=operator", "-rules=operator = \"read\"");
@@ -319,7 +316,7 @@ final class SingleServerDoctorTest {
 
             assertThat(doctor.run("status").status()).isEqualTo(1);
 
-            server.configure("web", "service { id = \"web-1\", name = \"web\", token = \"root\" }");
+            server.configure("web", "service { id = \"web-1\", name = \"web\", token = \"" + server.token() + "\" }");
             doctor.prepare("reload");
             rejected.clears();
 
@@ -340,18 +337,18 @@ final class SingleServerDoctorTest {
         String envoy = EnvoyBinary.path();
         List<Integer> ports = Ports.free(3);
         try (Node server = server()) {
-            Doctor doctor = server.useToken("root")
-                    .configure("grpc", """
-                        acl { enabled = true, tokens { initial_management = "root" } }
-                        ports { grpc = %d, grpc_tls = %d }
-                        service {
-                          name = "web-proxy"
-                          kind = "connect-proxy"
-                          port = %d
-                          proxy { destination_service_name = "web" }
-                          check { ttl = "1h", status = "passing" }
-                        }
-                        """.formatted(ports.get(0), server.port("grpc_tls"), ports.get(1)))
+            Doctor doctor = server.configure(
+                            "grpc", """
+                                ports { grpc = %d, grpc_tls = %d }
+                                service {
+                                  name = "web-proxy"
+                                  kind = "connect-proxy"
+                                  port = %d
+                                  token = "%s"
+                                  proxy { destination_service_name = "web" }
+                                  check { ttl = "1h", status = "passing" }
+                                }
+                                """.formatted(ports.get(0), server.port("grpc_tls"), ports.get(1), server.token()))
                     .start()
                     .doctor();
             doctor.prepare(
@@ -375,7 +372,7 @@ final class SingleServerDoctorTest {
                         .contains("its token was rejected", "ACL not found");
                 assertThat(server.metrics()).contains("xds_server_denied 1");
             }
-            try (var _ = startEnvoy(envoy, denied.run("-bootstrap", admin, "-token=root"))) {
+            try (var _ = startEnvoy(envoy, denied.run("-bootstrap", admin, "-token=" + server.token()))) {
                 denied.clears();
 
                 doctor.prepare(
@@ -475,7 +472,7 @@ final class SingleServerDoctorTest {
 
     /**
      * These problems concern the process. The launcher does not decode escapes, so it takes this server for a client.
-     * Each start has an empty data directory, so the second server is also a rebuilt cluster.
+     * Each start has an empty data directory, so each server needs its own {@code init}.
      */
     @Test
     @Cures({
@@ -511,46 +508,49 @@ final class SingleServerDoctorTest {
                     exec unshare -rm sh -c '%s && exec "$@"' sh %s "$@"
                     """.formatted(java.option(), mount, Executable.path()));
         Files.setPosixFilePermissions(launcher, PosixFilePermissions.fromString("rwx------"));
-        Path role = Files.writeString(directory.resolve("role.json"), "{\"\\u0073erver\": true}");
-        Path settings = Files.writeString(directory.resolve("settings.hcl"), "");
-        List<String> flags = new ArrayList<>(List.of(
-                "-bootstrap", "-log-json", "-config-file=" + role, "-config-file=" + settings, "-data-dir=" + data));
+        Node first = new Node(directory, "first", "127.0.0.1").init();
+        Path role = first.file("cluster.json");
+        Files.writeString(role, Files.readString(role).replace("\"server\"", "\"\\u0073erver\""));
+        Node second = new Node(directory, "second", "127.0.0.1").init();
 
         Fix options;
         Fix vulnerable;
         Path snapshot;
+        String restoredToken;
         // A restore supplies only settings that the cluster has never had, so the snapshot comes from another cluster.
         try (Node other = server().configure("settings", lease("9s")).start()) {
             snapshot = snapshotWithShorterLease(other.doctor(), "9s", "1s");
+            restoredToken = other.token();
         }
-        try (TestAgent server = TestAgent.start(launcher.toString(), directory, flags)) {
+        try (TestAgent server =
+                TestAgent.launch(launcher.toString(), directory, List.of(first.configFlag(), "-data-dir=" + data))) {
+            first.doctor().prepare("catalog", "nodes");
             assertThat(server.log())
                     .contains("is a server with a client agent's JVM options", "25.0.1, which has known");
-            Doctor doctor = new Doctor(server.environment());
+            Doctor doctor = first.doctor();
             options = doctor.finds(Problem.CLIENT_JVM_OPTIONS, "-server flag");
             vulnerable = doctor.finds(Problem.JAVA_VULNERABLE, "Upgrade to Java " + JavaRuntime.MINIMUM + " or later");
         }
-        flags.add("-server");
+        List<String> flags = List.of(second.configFlag(), "-server", "-log-json", "-data-dir=" + data);
         java.install(JavaRuntime.MINIMUM.toString());
-        try (TestAgent server = TestAgent.start(launcher.toString(), directory, flags)) {
-            Doctor doctor = new Doctor(server.environment());
-            options.clearsOn(doctor);
-            vulnerable.clearsOn(doctor);
+        try (TestAgent server = TestAgent.launch(launcher.toString(), directory, flags)) {
+            second.doctor().prepare("catalog", "nodes");
+            options.clearsOn(second.doctor());
+            vulnerable.clearsOn(second.doctor());
             assertThat(server.log()).doesNotContain("known vulnerabilities");
 
-            doctor.prepare("snapshot", "restore", snapshot.toString());
+            second.doctor().prepare("snapshot", "restore", snapshot.toString());
+            Doctor doctor = second.useToken(restoredToken).doctor();
             Fix unusable = doctor.finds(Problem.SETTING_UNUSABLE, "log has the reason. Set a valid value");
             assertThat(unusable.message()).contains("cannot use the cluster's agentless.default_lease");
             eventually(() -> assertThat(server.log()).contains("default_lease must be at least 5s, but is 1s"));
-            Files.writeString(settings, lease("5s"));
+            second.configure("settings", lease("5s"));
             unusable.run();
             unusable.clears();
 
             String value = "x".repeat(200_000);
             int keys = 0;
-            while (server.put("/v1/kv/" + (keys % 8 == 0 ? "a/" : "b/") + keys, value)
-                            .statusCode()
-                    == 200) {
+            while (second.put("/v1/kv/" + (keys % 8 == 0 ? "a/" : "b/") + keys, value) == 200) {
                 keys++;
             }
             Fix full = doctor.finds(Problem.STORE_FULL, "Delete data");
@@ -567,7 +567,7 @@ final class SingleServerDoctorTest {
             disk.clears();
 
             fill(junk, 0);
-            writeUntilExit(server);
+            writeUntilExit(second, server);
             assertThat(server.awaitExit()).isEqualTo(3);
             assertThat(server.log().lines().toList().getLast())
                     .startsWith("{")
@@ -612,15 +612,15 @@ final class SingleServerDoctorTest {
                 file.toString());
     }
 
-    private static void writeUntilExit(TestAgent server) {
+    private static void writeUntilExit(Node node, TestAgent server) {
         Random random = new Random(1);
         byte[] value = new byte[300_000];
         try {
             for (int writes = 0; writes < 1000 && server.process().isAlive(); writes++) {
                 random.nextBytes(value);
-                server.put("/v1/kv/big", Base64.getEncoder().encodeToString(value));
+                node.put("/v1/kv/big", Base64.getEncoder().encodeToString(value));
             }
-        } catch (UncheckedIOException exiting) {
+        } catch (CompletionException exiting) {
             // The caller checks the exit status.
         }
     }

@@ -163,7 +163,7 @@ final class KvSyncWaitTest {
         String command = result.output()
                 .substring(result.output().indexOf("rollback -prefix"))
                 .strip();
-        shop.run(command.replace("\"P/\"", prefix).split(" ")).assertSuccess();
+        shop.run(command.replace("=P/", "=" + prefix).split(" ")).assertSuccess();
         assertThat(shop.value("pool")).isEqualTo("20");
     }
 

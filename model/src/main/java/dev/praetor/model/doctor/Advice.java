@@ -100,7 +100,7 @@ public record Advice(Situation situation) {
                         + " restart this agent" + ifEnrolledClient(". If the cluster was rebuilt, " + REJOIN);
             case SERVERS_UNREACHABLE ->
                 situation.is(Fact.SERVER)
-                        ? "Read this server's log; it may still be starting"
+                        ? "Read this server's log; it may still be starting, or be waiting for a repair"
                         : "Check that the servers run, and that this agent can reach their server port (8300)"
                                 + ifEnrolledClient(". If this node was revoked, " + REJOIN);
             case NOT_JOINED ->

@@ -4,7 +4,6 @@ import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.TlsConfig;
 import dev.praetor.agent.config.key.AclKeys;
 import dev.praetor.agent.config.key.GossipKeys;
-import dev.praetor.agent.join.CredentialFiles;
 import dev.praetor.agent.tls.AgentTls;
 import dev.praetor.agent.tls.CertificateExpiry;
 import dev.praetor.agent.tls.CertificateExpiryMonitor;
@@ -71,7 +70,8 @@ record AgentChecks(
                 .sorted(Comparator.comparing(CertificateExpiry::notAfter))
                 .toList()) {
             String expires = describe(each) + " expires at " + each.notAfter();
-            if (each.level(thresholds, now) != null && !isClusterCa(each)) {
+            // The servers report the cluster CA.
+            if (each.level(thresholds, now) != null && !each.clusterCa()) {
                 return Problem.CERTIFICATE_EXPIRING.observed(expires, each.setting());
             }
             if (each.isRenewalOverdue(now)) {
@@ -83,20 +83,14 @@ record AgentChecks(
                 "No certificate has expired; " + describe(first) + " is the first to expire, at " + first.notAfter());
     }
 
-    /** The servers report this CA, whose fix is a rotation instead of a new file. */
-    private boolean isClusterCa(CertificateExpiry certificate) {
-        return CredentialFiles.of(config) != null
-                && certificate.file().equals(config.tls().internalRpc().caFile());
-    }
-
     private String describe(CertificateExpiry certificate) {
         return certificate.setting() + " " + certificate.file() + " on "
                 + config.node().name();
     }
 
-    /** Returns the setting whose file the operator can replace, or nothing if the agent renews it. */
+    /** Returns the setting whose file the operator can replace, or nothing if the cluster provides it. */
     private static List<String> replaceable(CertificateExpiry certificate) {
-        return certificate.automatic() ? List.of() : List.of(certificate.setting());
+        return certificate.automatic() || certificate.clusterCa() ? List.of() : List.of(certificate.setting());
     }
 
     private boolean securesRpc(CertificateExpiry certificate) {

@@ -58,8 +58,9 @@ record NodeIdFile(Path path, boolean raftData) {
 
     private String remedy() {
         return raftData
-                ? "write this server's ID into the file (\"operator raft list-peers\" on another server shows it), or"
-                        + " delete the file and start again: the log then lists the IDs in the Raft configuration"
+                ? "write this server's ID into the file (\"praetor operator raft list-peers\" on another server shows"
+                        + " it), or delete the file and start again: the log then lists the IDs in the Raft"
+                        + " configuration"
                 : "write the node's ID into the file, or delete the file to generate a new ID";
     }
 }

@@ -256,7 +256,9 @@ public final class AgentTls {
                         grpc.expiries(config.grpc()),
                         https.expiries(config.https()))
                 .flatMap(List::stream)
-                .map(expiry -> expiry.renewedIn(runtimeConfig.settings().get(EnrollmentKeys.DIRECTORY)))
+                .map(expiry -> expiry.enrolledIn(
+                        runtimeConfig.settings().get(EnrollmentKeys.DIRECTORY),
+                        config.internalRpc().caFile()))
                 .distinct()
                 .toList();
         return new Loaded(

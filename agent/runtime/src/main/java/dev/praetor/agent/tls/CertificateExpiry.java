@@ -23,21 +23,33 @@ import org.slf4j.event.Level;
  * @param notBefore the first valid instant
  * @param notAfter the last valid instant
  * @param automatic whether the agent renews the certificate itself, and reports failures to do so
+ * @param clusterCa whether this is the CA from {@code init}, which a rotation replaces instead of a new file
  */
-public record CertificateExpiry(String setting, String file, Instant notBefore, Instant notAfter, boolean automatic) {
+public record CertificateExpiry(
+        String setting, String file, Instant notBefore, Instant notAfter, boolean automatic, boolean clusterCa) {
+
+    public CertificateExpiry(String setting, String file, Instant notBefore, Instant notAfter, boolean automatic) {
+        this(setting, file, notBefore, notAfter, automatic, false);
+    }
 
     public CertificateExpiry(String setting, String file, Instant notAfter) {
         this(setting, file, Instant.MIN, notAfter, false);
     }
 
-    /** Marks the expiry as automatic if its file is in {@code enrollment.directory}, which may be empty. */
-    CertificateExpiry renewedIn(String directory) {
+    /**
+     * Marks the files that {@code init} or {@code join} provided.
+     *
+     * @param directory {@code enrollment.directory}; empty in a manual setup
+     * @param rpcCaFile the CA file for connections between agents
+     */
+    CertificateExpiry enrolledIn(String directory, String rpcCaFile) {
         return new CertificateExpiry(
                 setting,
                 file,
                 notBefore,
                 notAfter,
-                !directory.isEmpty() && Path.of(file).startsWith(directory));
+                !directory.isEmpty() && Path.of(file).startsWith(directory),
+                !directory.isEmpty() && file.equals(rpcCaFile));
     }
 
     /**
@@ -138,10 +150,19 @@ public record CertificateExpiry(String setting, String file, Instant notBefore, 
         return (automatic ? ExpiryThresholds.NONE : thresholds).level(notAfter, now);
     }
 
-    String warning(Instant now) {
+    String describe(Instant now) {
         String when = (isExpired(now) ? " expired on " : " expires on ")
                 + notAfter.atOffset(ZoneOffset.UTC).toLocalDate();
-        return setting + " " + file + when
-                + (automatic ? " and has not been renewed yet" : "; replace it and run reload");
+        return setting + " " + file + when;
+    }
+
+    String warning(Instant now) {
+        if (clusterCa) {
+            return describe(now)
+                    + (isExpired(now)
+                            ? "; if the clock is right, rebuild the cluster (see docs/operate/failures/rebuild.md)"
+                            : "; replace the cluster CA with: praetor tls ca rotate");
+        }
+        return describe(now) + (automatic ? " and has not been renewed yet" : "; replace it and run reload");
     }
 }

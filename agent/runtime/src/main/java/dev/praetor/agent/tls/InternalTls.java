@@ -242,8 +242,9 @@ public final class InternalTls implements TransportSecurity {
     public String reason(SSLException failure) {
         String reason = TlsFailure.describe(failure);
         Instant now = Instant.now();
-        String warning = expiry != null && expiry.isExpired(now) ? expiry.warning(now) : null;
-        return warning != null && reason.startsWith("remote error: tls: ") ? warning : reason;
+        return expiry != null && expiry.isExpired(now) && reason.startsWith("remote error: tls: ")
+                ? expiry.describe(now) + "; see docs/operate/security/certificates.md#expired-certificates"
+                : reason;
     }
 
     private String serverHostname(String ofDatacenter) {

@@ -81,9 +81,9 @@ public final class TokenJoinCommand implements Command {
 
     private static String startOver(ConfigDirectory directory) {
         return "To start over, stop the agent, and delete cluster.json, cluster/ and ca.pem from " + directory.path()
-                + ". On a client agent, also delete any serf/ from the data directory, which keeps its services. On a"
-                + " server, move the contents of that directory to a safe place. Then run this command again with an"
-                + " unused token.";
+                + ". On a client agent, also delete any serf/ from the data directory, and keep the rest. For a new"
+                + " node name, delete node-id there too. On a server, move the contents of that directory to a safe"
+                + " place. Then run this command again with an unused token.";
     }
 
     private static JoinToken token(String argument, Terminal terminal) throws SetupException {

@@ -1,6 +1,6 @@
 package dev.praetor.cli.command.kv;
 
-import dev.praetor.base.go.GoQuote;
+import dev.praetor.base.text.ShellWord;
 import dev.praetor.cli.client.AclFiltering;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.terminal.Terminal;
@@ -251,7 +251,7 @@ record SyncWait(
 
     private String undoAdvice(@Unsigned long written) {
         String prefix = watcher.prefix();
-        return "To undo it, run: praetor rollback " + (prefix.isEmpty() ? "-all" : "-prefix=" + GoQuote.quote(prefix))
+        return "To undo it, run: praetor rollback " + (prefix.isEmpty() ? "-all" : "-prefix=" + ShellWord.of(prefix))
                 + " -to=" + (written - 1) + " -cas=" + written + " -yes";
     }
 }

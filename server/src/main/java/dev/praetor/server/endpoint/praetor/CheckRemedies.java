@@ -1,9 +1,12 @@
 package dev.praetor.server.endpoint.praetor;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.praetor.base.text.ShellWord;
 import dev.praetor.model.agentless.Agentless;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.ServicePolicy;
+import java.net.URLEncoder;
 
 /** Describes how to make a check pass again, for service operators. Pure. */
 final class CheckRemedies {
@@ -50,8 +53,8 @@ final class CheckRemedies {
         String place = Agentless.isNode(node) ? "any server" : "node " + node;
         return switch (check.type()) {
             case "ttl" ->
-                "The application must update this check before each TTL expires. Send PUT /v1/agent/check/pass/"
-                        + check.checkId() + " to the agent on " + place + ".";
+                "The application must update this check before each TTL expires. Send PUT " + passPath(check)
+                        + " to the agent on " + place + ".";
             case "http" -> httpRequirement(check.output()) + intervalSuffix(check);
             case "tcp" -> "The target must accept TCP connections" + intervalSuffix(check);
             case "udp" -> "The target must accept UDP datagrams" + intervalSuffix(check);
@@ -76,6 +79,12 @@ final class CheckRemedies {
                 ? of(datacenter, check, true)
                 : "The target in the check's definition must respond.";
         return remedy + " Server " + server + " runs this check.";
+    }
+
+    /** A check without an ID uses its name, which often has spaces. */
+    private static String passPath(HealthCheck check) {
+        return "/v1/agent/check/pass/"
+                + URLEncoder.encode(check.checkId(), UTF_8).replace("+", "%20").replace("%3A", ":");
     }
 
     /** Infers from its output what an HTTP check expects, because the catalog does not hold the definition. */

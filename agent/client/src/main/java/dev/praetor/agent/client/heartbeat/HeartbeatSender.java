@@ -384,7 +384,8 @@ public final class HeartbeatSender implements ServerChoice, AutoCloseable {
         }
         return cause.getMessage()
                 + (code.isDenial()
-                        ? "; heartbeats need this node's certificate, or an agent token with node:write on it"
+                        ? "; heartbeats need this node's certificate, or an agent token with node:write on it. If the"
+                                + " machine was cloned, delete the node-id file in its data directory"
                         : "");
     }
 
