@@ -50,7 +50,7 @@ public final class RecoveryMethods {
             DCSpecificRequestCodec.INSTANCE,
             Codecs.list(FindingCodec.INSTANCE));
 
-    /** Returns the findings about the tasks that run on the leader. Releases before 0.7.0 lack it. */
+    /** Returns the findings about the tasks that run on the leader. */
     public static final Method<DCSpecificRequest, List<Finding>> LEADER_FINDINGS = new Method<>(
             "Praetor.LeaderFindings",
             PermissionRules.of(check(OPERATOR, READ)),
@@ -60,7 +60,7 @@ public final class RecoveryMethods {
             DCSpecificRequestCodec.INSTANCE,
             Codecs.list(FindingCodec.INSTANCE));
 
-    /** Returns the receiving server's settings, which {@code doctor} compares. Releases before 0.5.0 lack it. */
+    /** Returns the receiving server's settings, which {@code doctor} compares. */
     public static final Method<DCSpecificRequest, SettingsReport> SETTINGS = new Method<>(
             "Praetor.ServerSettings",
             PermissionRules.of(check(OPERATOR, READ)),

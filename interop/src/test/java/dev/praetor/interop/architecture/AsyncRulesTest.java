@@ -52,9 +52,7 @@ final class AsyncRulesTest {
             "call Reply.done().then instead of Reply.defer",
             anyMethod(uses(Reply.class, "done")).and(type -> Bytecode.chains(type, "done", "then")),
             Violations.class,
-            "Reply",
-            // Here, Reply.done() is one branch of a conditional.
-            "OperatorAutopilotSetConfiguration");
+            "Reply");
 
     @ArchTest
     static final ArchRule onlyBackoffGrowsADelay = forbid(

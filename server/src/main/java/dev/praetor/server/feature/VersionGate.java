@@ -146,12 +146,9 @@ public final class VersionGate extends ForwardingConsensus {
      * @return false if the cluster already had it. Otherwise fails unless every server confirms that it supports it
      */
     public Reply<Boolean> raise() {
-        return asLeader(term -> {
-            boolean needed = !has(newest);
-            return (needed ? requireSupport() : Reply.done())
-                    .then(_ -> store(newest, term))
-                    .map(_ -> needed);
-        });
+        return asLeader(term -> has(newest)
+                ? store(newest, term).map(_ -> false)
+                : requireSupport().then(_ -> store(newest, term)).map(_ -> true));
     }
 
     /** Adds or promotes a server, or fails with {@link MissingFeaturesException}. */

@@ -117,7 +117,7 @@ final class ProcessAdmission {
         return HeartbeatAgent.indexOf(context.members().row(request.agent().name()));
     }
 
-    /** A server that does not respond, or runs 0.5.0, counts as having no rival. Otherwise it would block every start. */
+    /** A server that does not respond counts as having no rival. Otherwise it would block every start. */
     private Reply<Boolean> hasRival(HeartbeatRequest request) {
         RivalQuery query = new RivalQuery(request.agent(), request.processSecret());
         List<Reply<Boolean>> replies = new ArrayList<>(List.of(receiver.findRival(query)));

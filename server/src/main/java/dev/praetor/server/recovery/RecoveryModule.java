@@ -233,7 +233,7 @@ public final class RecoveryModule implements ServerModule {
         return new Advice(Situation.of(facts(context), observed, List.of())).findings(observed);
     }
 
-    /** Other checks report a leader that does not respond, or that runs an earlier release. */
+    /** Other checks report a leader that does not respond. */
     private static Reply<List<Finding>> leaderFindings(
             ServerContext context, StatusClient servers, DCSpecificRequest request) {
         String leader = context.consensus().leadership().leaderId();
