@@ -23,8 +23,9 @@ export default defineConfig({
     themeConfig: {
         logo: '/icon.svg',
         nav: [
-            { text: 'All pages', link: '/docs/' },
-            { text: 'Reference', link: '/docs/#reference' },
+            { text: 'Guide', link: '/' },
+            { text: 'More topics', link: '/docs/topics' },
+            { text: 'Reference', link: '/docs/topics#reference' },
             { text: 'Changelog', link: '/CHANGELOG' },
         ],
         sidebar: sidebar(),

@@ -13,12 +13,23 @@ const LINK = /(?:\]\(|^ *\[[^\]]+\]: +)([\w./-]+)/gm;
 const IMAGE = /\.(png|jpg|gif|svg)$/;
 const LANGUAGES = new Set(['hcl', 'java', 'json', 'sh', 'xml', 'yaml', 'yml']);
 
+/** The site opens with the guide, so the project's README gives up its place. */
+const GUIDE = 'docs/README.md';
+const MOVED = new Map([
+    [GUIDE, 'index.md'],
+    ['README.md', 'overview.md'],
+]);
+
 export function read(path: string): string {
     return readFileSync(join(ROOT, path), 'utf8');
 }
 
 /** Returns the page that shows a file or directory of the repository. */
 export function pageOf(path: string): string {
+    const moved = MOVED.get(path);
+    if (moved !== undefined) {
+        return moved;
+    }
     if (isDirectory(path)) {
         return join(path, 'index.md');
     }
@@ -44,7 +55,9 @@ export function collectPages(): string {
         if (IMAGE.test(path)) {
             cpSync(join(ROOT, path), join(PAGES, page));
         } else if (path.endsWith('.md') || isDirectory(path)) {
-            const text = isDirectory(path) ? directoryPage(path) : read(path);
+            const source = isDirectory(path) ? directoryPage(path) : read(path);
+            // Links are relative to the page, and the guide's is outside docs/.
+            const text = path === GUIDE ? source.replace(/\]\((?=[\w./-]+[#)])/g, '](docs/') : source;
             writeFileSync(join(PAGES, page), text);
             for (const [, link = ''] of text.matchAll(LINK)) {
                 const target = join(dirname(page), link);

@@ -12,7 +12,7 @@ function withPhrases(html: string): string {
     );
 }
 
-/** Adds the field `summary`: for the top of a page, the page's row in docs/README.md. */
+/** Adds the field `summary`: for the top of a page, the page's row in its index. */
 function extractField(section: { id: string; titles: string[] }, field: string): string {
     if (field !== 'summary') {
         return section[field as 'id'];
@@ -60,7 +60,7 @@ export const search: DefaultTheme.LocalSearchOptions = {
                 const weights: [RegExp, number][] = [
                     [/\/docs\/reference\/settings\./, term.includes('_') ? 4 : 0.7],
                     [/\/docs\/(reference\/|operate\/upgrades\/\d)/, 0.7],
-                    [/\/docs\/(start|develop|operate|mesh|migrate)\/|\/#quick-start$/, 1],
+                    [/\/docs\/(start|develop|operate|mesh|migrate)\/|\/overview\.html#quick-start$/, 1],
                 ];
                 const isPageTop = (section?.titles as string[] | undefined)?.length === 0;
                 return (isPageTop ? 1.5 : 1) * (weights.find(([pages]) => pages.test(id))?.[1] ?? 0.25);

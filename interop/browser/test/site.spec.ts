@@ -1,6 +1,6 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import type { Locator, Page } from '@playwright/test';
 import { fitsInAllWidths } from '../support/appearance';
 import { ROOT } from '../support/directories';
@@ -12,9 +12,11 @@ test.describe.configure({ mode: 'default' });
 
 const PHONE = { width: 390, height: 844 };
 
-/** The pages in the index, as paths on the site. */
-const PAGES = [...readFileSync(join(ROOT, 'docs/README.md'), 'utf8').matchAll(/^\| \[.+?\]\(([^#)]+)/gm)].map(
-    ([, path = '']) => join('/docs', path.replace(/\.md$/, '.html')).replace('README.html', ''),
+/** The pages in the indexes, as paths on the site. */
+const PAGES = ['docs/README.md', 'docs/topics.md', 'docs/internals/README.md'].flatMap((index) =>
+    [...readFileSync(join(ROOT, index), 'utf8').matchAll(/^\| \[.+?\]\(([^#)]+)/gm)].map(([, path = '']) =>
+        join('/', dirname(index), path.replace(/\.md$/, '.html')).replace('README.html', ''),
+    ),
 );
 
 let server: ChildProcess;
@@ -55,9 +57,16 @@ test('a section and then a link lead to a page', async ({ page }) => {
     await open(page, '/');
     await fitsInAllWidths(page, 'site-home');
     await page.setViewportSize({ width: 1280, height: 800 });
-    await page.locator('.VPSidebar').getByRole('heading', { name: 'Operate', exact: true }).click();
+    await page.locator('.VPSidebar').getByRole('heading', { name: 'Operations', exact: true }).click();
     await sidebarLink(page, '/docs/operate/failures/damaged-files.html').click();
     await expect(page.getByRole('heading', { level: 1 })).toContainText('Damaged files');
+});
+
+test('the site opens with the guide, and leads to its first page', async ({ page }) => {
+    await open(page, '/');
+    await expect(page.getByRole('heading', { level: 1 })).toContainText('Praetor manual');
+    await page.locator('.pager-link.next').click();
+    await expect(page.getByRole('heading', { level: 1 })).toContainText('Demo');
 });
 
 test('on a phone, the menu lists every page', async ({ page }) => {
@@ -67,7 +76,7 @@ test('on a phone, the menu lists every page', async ({ page }) => {
     const shown = await page
         .locator('.VPSidebar a:visible')
         .evaluateAll((links) => links.map((link) => (link as HTMLAnchorElement).pathname));
-    expect(shown).toEqual(['/', '/docs/', ...PAGES]);
+    expect(shown).toEqual(['/overview.html', '/', ...PAGES]);
     await sidebarLink(page, '/docs/reference/ports.html').click();
     await expect(page.getByRole('heading', { level: 1 })).toContainText('Ports');
 });
@@ -88,7 +97,7 @@ test('search finds tasks, settings, commands and errors', async ({ page }) => {
         ['How do I rotate the gossip key?', '/docs/operate/security/gossip-key.html'],
         ['uninstall', '/docs/start/install.html'],
         ['rename a node', '/docs/operate/maintenance/rename-node.html'],
-        ['listen on all interfaces', '/docs/operate/setup/listen-addresses.html'],
+        ['listen on all interfaces', '/docs/reference/ports.html'],
         ['consul-template', '/docs/develop/integrations/consul-template.html'],
         // Word endings
         ['rotating the CA', '/docs/operate/security/rotate-ca.html'],

@@ -19,10 +19,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Every relative link in a Markdown file resolves, and every page of the manual is in the index and is tested. */
+/** Every relative link in a Markdown file resolves, and every page of the manual is in an index and is tested. */
 final class DocumentLinksTest {
 
     private static final String INDEX = "docs/README.md";
+    private static final List<String> INDEXES = List.of(INDEX, "docs/topics.md", "docs/internals/README.md");
     private static final Pattern EXTERNAL = Pattern.compile("[a-z][a-z+.-]*:.*");
 
     /** Marks a page that only keeps a released citation working. */
@@ -50,9 +51,30 @@ final class DocumentLinksTest {
 
     @Test
     void indexListsEveryPage() throws IOException {
-        assertThat(unlistedPages(new ProjectFiles(Executable.root())))
-                .as("pages without a table row in %s", INDEX)
+        assertThat(unlistedPages(new ProjectFiles(Executable.root()), INDEXES))
+                .as("pages without a table row in one of %s", INDEXES)
                 .isEmpty();
+    }
+
+    @Test
+    void everyPageOfTheGuideLeadsToTheNext() throws IOException {
+        assertThat(deadEnds(new ProjectFiles(Executable.root())))
+                .as("pages whose last paragraph is not \"Next: \" and a link to the following row of %s", INDEX)
+                .isEmpty();
+    }
+
+    @Test
+    void reportsPageOfTheGuideThatLeadsElsewhere(@TempDir Path root) throws IOException {
+        ProjectFiles project = ProjectFiles.create(
+                root,
+                Map.ofEntries(
+                        Map.entry(INDEX, "| [A](a.md) |\n| [B](b.md) |\n| [C](c.md) |\n| [D](d.md) |"),
+                        Map.entry("docs/a.md", "# A\n\nNext: [B](b.md) follows.\n"),
+                        Map.entry("docs/b.md", "# B\n\nNext: [D](d.md) skips [C](c.md).\n"),
+                        Map.entry("docs/c.md", "Next: [D](d.md) follows.\n\n## A later section\n"),
+                        Map.entry("docs/d.md", "# D")));
+
+        assertThat(deadEnds(project)).containsExactly("docs/b.md", "docs/c.md");
     }
 
     @Test
@@ -109,7 +131,7 @@ final class DocumentLinksTest {
         ProjectFiles project =
                 ProjectFiles.create(root, Map.of(INDEX, index, "docs/a/listed.md", "", "docs/b/mentioned.md", ""));
 
-        assertThat(unlistedPages(project)).containsExactly("docs/b/mentioned.md");
+        assertThat(unlistedPages(project, List.of(INDEX))).containsExactly("docs/b/mentioned.md");
     }
 
     @Test
@@ -151,15 +173,33 @@ final class DocumentLinksTest {
     }
 
     /** Only the first link of a table row counts, because the site's navigation is built from those. */
-    private static List<String> unlistedPages(ProjectFiles project) {
-        Set<String> listed = project.read(INDEX)
+    private static List<String> listedPages(ProjectFiles project, String index) {
+        return project.read(index)
                 .lines()
                 .filter(line -> line.startsWith("| ["))
                 .flatMap(row -> MarkdownPage.parse(row).targets().stream().limit(1))
-                .map(target -> resolve(INDEX, target))
-                .collect(toSet());
+                .map(target -> resolve(index, target))
+                .toList();
+    }
+
+    private static List<String> deadEnds(ProjectFiles project) {
+        List<String> guide = listedPages(project, INDEX);
+        List<String> deadEnds = new ArrayList<>();
+        for (int at = 0; at + 1 < guide.size(); at++) {
+            String page = guide.get(at);
+            String last = List.of(project.read(page).strip().split("\n\n", -1)).getLast();
+            if (!last.startsWith("Next: [")
+                    || !resolve(page, MarkdownPage.parse(last).targets().getFirst()).equals(guide.get(at + 1))) {
+                deadEnds.add(page);
+            }
+        }
+        return deadEnds;
+    }
+
+    private static List<String> unlistedPages(ProjectFiles project, List<String> indexes) {
+        Set<String> listed = indexes.stream().flatMap(index -> listedPages(project, index).stream()).collect(toSet());
         return project.markdown().stream()
-                .filter(file -> file.startsWith("docs/") && !file.equals(INDEX) && !listed.contains(file))
+                .filter(file -> file.startsWith("docs/") && !indexes.contains(file) && !listed.contains(file))
                 .filter(file -> !project.read(file).contains(MOVED))
                 .toList();
     }

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Spring Cloud Consul and python-consul register with the servers through HAProxy, as in
- * docs/develop/server-load-balancer.md.
+ * docs/develop/agentless.md#a-load-balancer-for-the-servers.
  */
 @Tag("slow")
 @Tag("soak")
