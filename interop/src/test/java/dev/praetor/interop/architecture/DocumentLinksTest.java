@@ -189,7 +189,8 @@ final class DocumentLinksTest {
             String page = guide.get(at);
             String last = List.of(project.read(page).strip().split("\n\n", -1)).getLast();
             if (!last.startsWith("Next: [")
-                    || !resolve(page, MarkdownPage.parse(last).targets().getFirst()).equals(guide.get(at + 1))) {
+                    || !resolve(page, MarkdownPage.parse(last).targets().getFirst())
+                            .equals(guide.get(at + 1))) {
                 deadEnds.add(page);
             }
         }
@@ -197,7 +198,9 @@ final class DocumentLinksTest {
     }
 
     private static List<String> unlistedPages(ProjectFiles project, List<String> indexes) {
-        Set<String> listed = indexes.stream().flatMap(index -> listedPages(project, index).stream()).collect(toSet());
+        Set<String> listed = indexes.stream()
+                .flatMap(index -> listedPages(project, index).stream())
+                .collect(toSet());
         return project.markdown().stream()
                 .filter(file -> file.startsWith("docs/") && !indexes.contains(file) && !listed.contains(file))
                 .filter(file -> !project.read(file).contains(MOVED))

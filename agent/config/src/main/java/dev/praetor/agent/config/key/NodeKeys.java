@@ -44,7 +44,7 @@ public final class NodeKeys {
             .flag("auto_reload_config", false, "AutoReloadConfig")
             .doc("Reloads when a configuration or TLS file changes.");
     public static final Key<Boolean> DISABLE_REMOTE_EXEC = KEYS.flag("disable_remote_exec", true, "DisableRemoteExec")
-            .doc("Ignores [remote execution](../operate/security/remote-exec.md) requests.");
+            .doc("Ignores [remote execution](../develop/user-events.md#remote-execution) requests.");
 
     private NodeKeys() {}
 }
