@@ -9,21 +9,10 @@ final class AliasRule {
 
     private AliasRule() {}
 
-    /**
-     * Computes the result from a node's checks.
-     *
-     * @param aliasId the ID of the alias check, which is ignored
-     * @param serviceId the aliased service; empty to consider only node checks
-     */
-    static CheckResult evaluate(List<HealthCheck> checks, String aliasId, String serviceId) {
+    /** Computes the result from the aliased checks: those of the node, and of the service if there is one. */
+    static CheckResult evaluate(List<HealthCheck> checks) {
         HealthCheck warning = null;
-        boolean found = false;
         for (HealthCheck check : checks) {
-            boolean applies = check.serviceId().isEmpty() || check.serviceId().equals(serviceId);
-            if (!applies || check.checkId().equals(aliasId)) {
-                continue;
-            }
-            found = true;
             if (check.isCritical()) {
                 return CheckResult.critical(failing(check));
             }
@@ -34,7 +23,7 @@ final class AliasRule {
         if (warning != null) {
             return CheckResult.warning(failing(warning));
         }
-        return CheckResult.passing(found ? "All checks passing." : "No checks found.");
+        return CheckResult.passing(checks.isEmpty() ? "No checks found." : "All checks passing.");
     }
 
     static CheckResult missing(String serviceId, String node) {

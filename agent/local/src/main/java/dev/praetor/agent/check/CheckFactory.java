@@ -121,8 +121,7 @@ public final class CheckFactory {
     }
 
     private RunningCheck alias(LocalCheck check) {
-        String aliasNode = check.type().probe().aliasNode();
-        if (aliasNode.isEmpty() || aliasNode.equalsIgnoreCase(node.name())) {
+        if (LocalAlias.isLocalAlias(check)) {
             return new LocalAlias(check, state, results, executor);
         }
         return new RemoteAlias(check, router, defaultToken, node.datacenter(), results, clock, timers, random);

@@ -4,8 +4,17 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.agent.local.LocalCheck;
 import dev.praetor.agent.local.LocalSnapshot;
 import dev.praetor.agent.local.LocalState;
+import dev.praetor.check.CheckKind;
 import dev.praetor.check.CheckResult;
 import dev.praetor.check.Probe;
+import dev.praetor.model.catalog.HealthCheck;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -59,13 +68,37 @@ final class LocalAlias implements RunningCheck {
         }
     }
 
+    /**
+     * Follows other local aliases to the checks that they mirror. Their own results would not do: two aliases that
+     * mirror each other, as any two node checks do, would stay critical and quote each other's output without end.
+     */
     private CheckResult evaluate(LocalSnapshot snapshot) {
-        Probe probe = check.type().probe();
-        if (!probe.aliasService().isEmpty() && snapshot.service(probe.aliasService()) == null) {
-            return AliasRule.missing(probe.aliasService(), probe.aliasNode());
+        Queue<LocalCheck> aliases = new ArrayDeque<>(List.of(check));
+        Set<String> visited = new HashSet<>();
+        List<HealthCheck> mirrored = new ArrayList<>();
+        while (!aliases.isEmpty()) {
+            Probe probe = aliases.remove().type().probe();
+            if (!probe.aliasService().isEmpty() && snapshot.service(probe.aliasService()) == null) {
+                return AliasRule.missing(probe.aliasService(), probe.aliasNode());
+            }
+            for (String serviceId : List.of("", probe.aliasService())) {
+                for (LocalCheck each : visited.add(serviceId) ? snapshot.checksOf(serviceId) : List.<LocalCheck>of()) {
+                    if (isLocalAlias(each)) {
+                        aliases.add(each);
+                    } else {
+                        mirrored.add(each.check());
+                    }
+                }
+            }
         }
-        return AliasRule.evaluate(
-                snapshot.checks().values().stream().map(LocalCheck::check).toList(), check.id(), probe.aliasService());
+        mirrored.sort(Comparator.comparing(HealthCheck::checkId));
+        return AliasRule.evaluate(mirrored);
+    }
+
+    static boolean isLocalAlias(LocalCheck check) {
+        String node = check.type().probe().aliasNode();
+        return check.kind() == CheckKind.ALIAS
+                && (node.isEmpty() || node.equalsIgnoreCase(check.check().node()));
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.praetor.agent.check;
 import dev.praetor.agent.follow.BlockingQueryLoop;
 import dev.praetor.agent.local.LocalCheck;
 import dev.praetor.agent.local.RegistrationToken;
+import dev.praetor.base.Lists;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
@@ -13,6 +14,7 @@ import dev.praetor.model.catalog.NodeServices;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.request.NodeSpecificRequest;
 import dev.praetor.model.request.QueryMeta;
+import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.CatalogMethods;
@@ -26,7 +28,10 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** An alias check that mirrors the health of another node or its service by watching the catalog. Thread-safe. */
+/**
+ * An alias check that mirrors the health of another node or its service by watching the catalog. A critical result ends
+ * sessions and can deregister the service, so neither a missing leader nor one failed query causes it. Thread-safe.
+ */
 final class RemoteAlias implements RunningCheck, BlockingQueryLoop.Listener<RemoteAlias.IndexedResult> {
 
     private static final Duration WAIT = Duration.ofMinutes(1);
@@ -38,6 +43,7 @@ final class RemoteAlias implements RunningCheck, BlockingQueryLoop.Listener<Remo
     private final String datacenter;
     private final CheckResultWriter results;
     private final BlockingQueryLoop<IndexedResult> loop;
+    private volatile boolean lastQueryFailed;
 
     /** The alias result and the index of the checks it was computed from. */
     record IndexedResult(CheckResult result, long index) {}
@@ -57,7 +63,7 @@ final class RemoteAlias implements RunningCheck, BlockingQueryLoop.Listener<Remo
         this.datacenter = datacenter;
         this.results = results;
         this.loop = new BlockingQueryLoop<>(
-                new BlockingQueryLoop.Subject<>(this::query, IndexedResult::index),
+                BlockingQueryLoop.Subject.stale(WAIT, this::query, IndexedResult::index),
                 MIN_QUERY_INTERVAL,
                 this,
                 clock,
@@ -70,12 +76,15 @@ final class RemoteAlias implements RunningCheck, BlockingQueryLoop.Listener<Remo
         loop.begin();
     }
 
-    private Reply<IndexedResult> query(long index) {
-        return token.call(secret -> query(index, secret));
+    private Reply<IndexedResult> query(QueryOptions options) {
+        return token.call(secret -> query(options, secret));
     }
 
-    private Reply<IndexedResult> query(long index, String secret) {
-        return router.call(HealthMethods.NODE_CHECKS, request(index, WAIT, secret), Caller.SELF)
+    private Reply<IndexedResult> query(QueryOptions options, String secret) {
+        return router.call(
+                        HealthMethods.NODE_CHECKS,
+                        request(QueryOptionsBuilder.from(options).token(secret)),
+                        Caller.SELF)
                 .then(response -> {
                     QueryMeta meta = response.value().meta();
                     boolean substitute = !check.token().isEmpty() && !secret.equals(check.token());
@@ -88,15 +97,21 @@ final class RemoteAlias implements RunningCheck, BlockingQueryLoop.Listener<Remo
 
     /** A service without checks may not exist, so in that case this also queries the node's services. */
     private Reply<IndexedResult> evaluate(@Nullable List<HealthCheck> nodeChecks, long index, String secret) {
-        List<HealthCheck> checks = nodeChecks == null ? List.of() : nodeChecks;
         String service = check.type().probe().aliasService();
-        CheckResult result = AliasRule.evaluate(checks, "", service);
+        List<HealthCheck> checks = Lists.orEmpty(nodeChecks).stream()
+                .filter(found ->
+                        found.serviceId().isEmpty() || found.serviceId().equals(service))
+                .toList();
+        CheckResult result = AliasRule.evaluate(checks);
         boolean known = service.isEmpty()
                 || checks.stream().anyMatch(found -> found.serviceId().equals(service));
         if (known) {
             return Reply.of(new IndexedResult(result, index));
         }
-        return router.call(CatalogMethods.NODE_SERVICES, request(0, Duration.ZERO, secret), Caller.SELF)
+        return router.call(
+                        CatalogMethods.NODE_SERVICES,
+                        request(new QueryOptionsBuilder().allowStale(true).token(secret)),
+                        Caller.SELF)
                 .map(response -> new IndexedResult(
                         hasService(response.value().nodeServices(), service) ? result : missing(), index));
     }
@@ -117,25 +132,20 @@ final class RemoteAlias implements RunningCheck, BlockingQueryLoop.Listener<Remo
 
     @Override
     public void responded(IndexedResult indexed) {
+        lastQueryFailed = false;
         results.report(check, indexed.result());
     }
 
     @Override
     public void failed(Throwable cause) {
-        results.report(check, CheckResult.critical("Failure checking, retrying: " + cause.getMessage()));
+        if (lastQueryFailed || ErrorCode.of(cause).isDenial()) {
+            results.report(check, CheckResult.critical("Failure checking, retrying: " + cause.getMessage()));
+        }
+        lastQueryFailed = true;
     }
 
-    private NodeSpecificRequest request(long index, Duration wait, String secret) {
-        return new NodeSpecificRequest(
-                datacenter,
-                check.type().probe().aliasNode(),
-                "",
-                false,
-                new QueryOptionsBuilder()
-                        .token(secret)
-                        .minQueryIndex(index)
-                        .maxQueryTime(wait)
-                        .build());
+    private NodeSpecificRequest request(QueryOptionsBuilder options) {
+        return new NodeSpecificRequest(datacenter, check.type().probe().aliasNode(), "", false, options.build());
     }
 
     @Override

@@ -22,13 +22,12 @@ class AliasRuleTest {
     }
 
     private static CheckResult evaluate(HealthCheck... checks) {
-        return AliasRule.evaluate(List.of(checks), "alias", "web");
+        return AliasRule.evaluate(List.of(checks));
     }
 
     @Test
     void passesWhenNothingIsFoundOrAllPass() {
         assertThat(evaluate()).isEqualTo(CheckResult.passing("No checks found."));
-        assertThat(evaluate(check("other", "db", "critical"))).isEqualTo(CheckResult.passing("No checks found."));
         assertThat(evaluate(check("one", "web", "passing"), check("node", "", "passing")))
                 .isEqualTo(CheckResult.passing("All checks passing."));
     }
@@ -39,11 +38,5 @@ class AliasRuleTest {
                 .isEqualTo(CheckResult.warning("Aliased check \"name of one\" failing: output of one"));
         assertThat(evaluate(check("one", "web", "warning"), check("node", "", "critical")))
                 .isEqualTo(CheckResult.critical("Aliased check \"name of node\" failing: output of node"));
-    }
-
-    @Test
-    void doesNotCountItself() {
-        assertThat(evaluate(check("alias", "", "critical"), check("one", "web", "passing")))
-                .isEqualTo(CheckResult.passing("All checks passing."));
     }
 }

@@ -42,6 +42,7 @@ class RemoteAliasTest {
     private final LocalCheck check = CheckTypes.local("\"AliasNode\":\"far\",\"AliasService\":\"web\"");
     private PendingReply<RpcResponse<IndexedHealthChecks>> pending = new PendingReply<>();
     private int cancelled;
+    private boolean leaderless;
     private String defaultToken = "old";
     private final RemoteAlias alias = new RemoteAlias(
             check,
@@ -60,6 +61,9 @@ class RemoteAliasTest {
         public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
             NodeSpecificRequest nodeRequest = (NodeSpecificRequest) request;
             assertThat(nodeRequest.node()).isEqualTo("far");
+            if (leaderless && !nodeRequest.options().allowStale()) {
+                return Reply.failed(new RpcException(ErrorCode.NO_LEADER, "No cluster leader"));
+            }
             if (method.equals(HealthMethods.NODE_CHECKS)) {
                 indexes.add(nodeRequest.options().minQueryIndex());
                 pending = new PendingReply<>(() -> cancelled++);
@@ -138,6 +142,21 @@ class RemoteAliasTest {
     }
 
     @Test
+    void mirrorsTheNodeButNotItsOtherServices() {
+        respond(
+                7,
+                web("passing"),
+                HealthCheckBuilder.from(web("critical")).serviceId("db").build());
+        assertThat(statusAndOutput()).isEqualTo("passing All checks passing.");
+        timers.advance(Duration.ofSeconds(1));
+        respond(
+                8,
+                web("passing"),
+                HealthCheckBuilder.from(web("critical")).serviceId("").build());
+        assertThat(statusAndOutput()).startsWith("critical ");
+    }
+
+    @Test
     void detectsAMissingService() {
         respond(7);
         assertThat(statusAndOutput()).isEqualTo("critical Service web could not be found on node far");
@@ -146,10 +165,10 @@ class RemoteAliasTest {
     @Test
     void backsOffAfterFailures() {
         pending.fail(new RpcException(ErrorCode.NO_LEADER, "No cluster leader"));
-        assertThat(statusAndOutput()).startsWith("critical ").contains("No cluster leader");
         timers.advance(Duration.ofMillis(1_500));
         assertThat(indexes).hasSize(2);
         pending.fail(new RpcException(ErrorCode.NO_LEADER, "No cluster leader"));
+        assertThat(statusAndOutput()).startsWith("critical ").contains("No cluster leader");
         timers.advance(Duration.ofMillis(1_900));
         assertThat(indexes).hasSize(2);
         timers.advance(Duration.ofMillis(1_100));
@@ -172,5 +191,32 @@ class RemoteAliasTest {
         pending.fail(RpcException.received("ACL not found"));
         assertThat(statusAndOutput()).isEqualTo("passing All checks passing.");
         assertThat(indexes).containsExactly(0L, 7L, 7L);
+    }
+
+    @Test
+    void keepsItsStatusWithoutALeader() {
+        respond(7, web("passing"));
+        leaderless = true;
+        timers.advance(Duration.ofMinutes(1));
+        assertThat(statusAndOutput()).isEqualTo("passing All checks passing.");
+    }
+
+    @Test
+    void keepsItsStatusThroughSingleFailures() {
+        for (int round = 0; round < 2; round++) {
+            respond(7, web("passing"));
+            timers.advance(Duration.ofSeconds(1));
+            pending.fail(RpcException.received("rpc error making call: EOF"));
+            assertThat(statusAndOutput()).isEqualTo("passing All checks passing.");
+            timers.advance(Duration.ofSeconds(2));
+        }
+    }
+
+    @Test
+    void aDenialFailsItAtOnce() {
+        respond(7, web("passing"));
+        timers.advance(Duration.ofSeconds(1));
+        pending.fail(RpcException.received("ACL not found"));
+        assertThat(statusAndOutput()).startsWith("critical ").contains("ACL not found");
     }
 }
