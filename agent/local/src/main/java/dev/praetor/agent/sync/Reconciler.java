@@ -50,6 +50,7 @@ final class Reconciler {
     private volatile RemoteView remote = new RemoteView(false, null, null);
     private volatile @Nullable RemovedServices removed;
     private volatile @Nullable RemoteMaintenance maintenance;
+    private volatile boolean everRead;
     private volatile boolean stopped;
 
     Reconciler(
@@ -120,7 +121,9 @@ final class Reconciler {
 
     /** Returns whether a service's tags may have been overridden since the catalog was read. A write would undo that. */
     private boolean mayHaveOverriddenTags(LocalService service) {
-        return service.service().enableTagOverride() && !hasUnsentTags(service) && remote.service(service.id()) != null;
+        return service.service().enableTagOverride()
+                && !hasUnsentTags(service)
+                && (!everRead || remote.service(service.id()) != null);
     }
 
     private synchronized List<TagOverrides.Takeover> takeovers() {
@@ -232,6 +235,7 @@ final class Reconciler {
                     read.view().assumeHidden(knownServices());
                     remote = read.view();
                     hasRead = true;
+                    everRead = true;
                     List<TagOverrides.Takeover> takeovers = takeovers();
                     if (!takeovers.isEmpty()) {
                         local.update(snapshot -> TagOverrides.apply(takeovers, snapshot));
@@ -244,7 +248,7 @@ final class Reconciler {
                     if (!stopped) {
                         journal.readFailed(cause);
                     }
-                    if (ErrorCode.of(cause).isDenial() && remote.hasOwnNode()) {
+                    if (ErrorCode.of(cause).isDenial()) {
                         compareWithLastView();
                     } else {
                         retryAll();

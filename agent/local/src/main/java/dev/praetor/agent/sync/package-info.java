@@ -17,7 +17,7 @@
  * </ul>
  *
  * <p>Both must hold with a weak agent token. If it cannot read a service, {@code RemoteView} remembers that the catalog
- * had it. If it cannot read at all because it was deleted, rounds continue with the last view.
+ * had it. If it cannot read at all because it was deleted, rounds continue with the last view, which is empty after a start.
  *
  * <p>A write fails in one of two ways. After an <i>outage</i>, the next round tries again. A <i>rejection</i> goes into
  * {@code Rejections}, which paces the retries and informs {@code doctor}. Mistaking one for the other changes only the

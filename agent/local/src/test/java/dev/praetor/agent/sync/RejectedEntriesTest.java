@@ -22,6 +22,7 @@ import dev.praetor.base.time.ManualTimers;
 import dev.praetor.build.Seed;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.NodeBuilder;
+import dev.praetor.model.catalog.NodeServiceBuilder;
 import dev.praetor.model.catalog.RegisterRequest;
 import dev.praetor.state.catalog.CatalogLimits;
 import java.time.Duration;
@@ -48,21 +49,25 @@ class RejectedEntriesTest {
     private final ManualTimers timers = new ManualTimers(clock);
     private final LocalState local = new LocalState();
     private final FakeCatalog catalog = new FakeCatalog();
-    private final AntiEntropy antiEntropy = new AntiEntropy(
-            SyncSettings.DEFAULTS,
-            NODE,
-            local,
-            catalog,
-            DefinitionStore.NONE,
-            new AgentTokens(null),
-            AclObserver.NONE,
-            timers,
-            clock,
-            Runnable::run,
-            new Random(1),
-            () -> 1);
+    private final AntiEntropy antiEntropy = newAntiEntropy();
     private final Registrar registrar = new Registrar(
             NODE, local, new FakeRunners(), DefinitionStore.NONE, antiEntropy, SidecarSettings.DEFAULTS, clock);
+
+    private AntiEntropy newAntiEntropy() {
+        return new AntiEntropy(
+                SyncSettings.DEFAULTS,
+                NODE,
+                local,
+                catalog,
+                DefinitionStore.NONE,
+                new AgentTokens(null),
+                AclObserver.NONE,
+                timers,
+                clock,
+                Runnable::run,
+                new Random(1),
+                () -> 1);
+    }
 
     @BeforeEach
     void start() {
@@ -310,6 +315,34 @@ class RejectedEntriesTest {
         catalog.denyingReads = false;
         timers.advance(Duration.ofSeconds(30));
         assertThat(catalog.services.get("db").port()).isEqualTo(2);
+    }
+
+    @Test
+    void anAgentThatStartsWithADeletedTokenSyncsHealthAndKeepsOverriddenTags() {
+        Map<String, ?> check = Map.of("id", "db", "ttl", "1h", "status", "passing");
+        Map<String, ?> db = Map.of("name", "db", "enable_tag_override", true, "check", check);
+        assertThat(errorOf(registrar.registerService(ConfiguredDefinitions.service(db), "", Origin.API, false)))
+                .isEmpty();
+        antiEntropy.close();
+        catalog.services.put(
+                "db",
+                NodeServiceBuilder.from(catalog.services.get("db"))
+                        .tags(List.of("primary"))
+                        .build());
+        catalog.denyingReads = true;
+        reject("ACL not found", request -> !request.skipNodeUpdate());
+
+        try (AntiEntropy restarted = newAntiEntropy()) {
+            restarted.start(List.of(), registrar::deregisterService, registrar::applyMaintenance);
+            for (String status : List.of("critical", "passing")) {
+                for (String id : List.of("web", "db")) {
+                    report(id, status);
+                    assertThat(catalog.checks.get(id).status()).isEqualTo(status);
+                }
+                timers.advance(Duration.ofMinutes(2));
+            }
+            assertThat(catalog.services.get("db").tags()).containsExactly("primary");
+        }
     }
 
     @Test
