@@ -30,19 +30,22 @@ record DefinitionChange(LocalSnapshot after, Set<String> services, Set<String> c
         return new LocalChange(services, checks);
     }
 
-    /** Returns the files to write: those of the changed entries that a state has from the API. */
+    /**
+     * Returns the files to write: those of the changed entries that a state has from the API. Checks come first, because
+     * a crash in between must not leave a service without them, which would always pass.
+     */
     List<StoreChange> puts(LocalSnapshot state) {
         List<StoreChange> changes = new ArrayList<>();
-        for (String id : services) {
-            LocalService service = state.service(id);
-            if (service != null && service.origin() == Origin.API) {
-                changes.add(new StoreChange.PutService(service));
-            }
-        }
         for (String id : checks) {
             LocalCheck check = state.check(id);
             if (check != null && check.origin() == Origin.API) {
                 changes.add(new StoreChange.PutCheck(check));
+            }
+        }
+        for (String id : services) {
+            LocalService service = state.service(id);
+            if (service != null && service.origin() == Origin.API) {
+                changes.add(new StoreChange.PutService(service));
             }
         }
         return changes;

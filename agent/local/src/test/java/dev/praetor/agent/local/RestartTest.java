@@ -162,4 +162,24 @@ class RestartTest {
         assertThat(new SavedResult("x", "", "", "", "critical", "", 0).belongsTo(check))
                 .isTrue();
     }
+
+    @Test
+    void aCrashDuringARegistrationLeavesNoServiceWithoutItsChecks() throws Exception {
+        restart(List.of());
+        LocalSnapshot registered = LocalSnapshot.EMPTY;
+        for (Registration each : Registration.of(
+                "n", meshed(false, "db").getFirst(), "", Origin.API, SidecarSettings.DEFAULTS, _ -> 21000)) {
+            registered = each.addTo(registered, false);
+        }
+        List<StoreChange> writes =
+                DefinitionChange.of(LocalSnapshot.EMPTY, registered).puts(registered);
+        for (int written = 1; written <= writes.size(); written++) {
+            store.write(writes.subList(0, written)).await();
+            restart(List.of());
+            for (String id : state.snapshot().services().keySet()) {
+                assertThat(state.snapshot().checksOf(id)).hasSameSizeAs(registered.checksOf(id));
+            }
+        }
+        assertThat(state.snapshot().services()).containsOnlyKeys("db", "db-sidecar-proxy");
+    }
 }
