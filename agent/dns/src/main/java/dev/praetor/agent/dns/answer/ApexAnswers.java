@@ -57,6 +57,7 @@ public final class ApexAnswers {
     /** Returns whether a name is valid for a name server: only letters, digits and hyphens. */
     private static boolean isHostName(String name) {
         return !name.isEmpty()
+                && name.length() <= DnsName.MAX_LABEL_BYTES
                 && name.chars()
                         .allMatch(each -> each == '-'
                                 || each >= '0' && each <= '9'

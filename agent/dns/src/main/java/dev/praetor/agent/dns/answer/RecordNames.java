@@ -2,6 +2,7 @@ package dev.praetor.agent.dns.answer;
 
 import dev.praetor.agent.dns.message.DnsName;
 import dev.praetor.agent.dns.message.UnwritableException;
+import org.jspecify.annotations.Nullable;
 
 /** Builds the domain names used in responses. Pure. */
 final class RecordNames {
@@ -10,6 +11,11 @@ final class RecordNames {
 
     static DnsName node(String node, String datacenter, DnsName domain) throws UnwritableException {
         return subdomain(domain, node + ".node." + datacenter);
+    }
+
+    /** Returns {@code null} if the node's name cannot be part of a domain name. */
+    static @Nullable DnsName nodeIfValid(String node, String datacenter, DnsName domain) {
+        return domain.prepend(node + ".node." + datacenter);
     }
 
     static DnsName service(String service, String datacenter, DnsName domain) throws UnwritableException {

@@ -24,6 +24,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
@@ -48,7 +49,7 @@ public final class ServiceAnswers {
      * @param domain the domain as spelled in the query
      * @param instances the instances visible to the caller
      * @param random picks one host name if several instances have one
-     * @throws UnwritableException if a record cannot be encoded, in which case no response is sent
+     * @throws UnwritableException if a record cannot be encoded
      */
     public Draft answer(
             DnsQuestion question,
@@ -159,17 +160,16 @@ public final class ServiceAnswers {
             int ttl,
             List<CheckServiceNode> instances,
             Addresses addresses,
-            RandomGenerator random)
-            throws UnwritableException {
+            RandomGenerator random) {
         Draft draft = Draft.inAnyOrder();
         Set<ByteBuffer> seen = new HashSet<>();
-        List<String> hosts = new ArrayList<>();
+        List<DnsName> hosts = new ArrayList<>();
         String requested = textOf(question.name());
         for (CheckServiceNode instance : instances) {
             String address = addressOf(instance, addresses, question.type(), requested);
             byte[] ip = Ip.parse(address);
             if (ip == null) {
-                hosts.add(address);
+                Optional.ofNullable(DnsName.parse(address)).ifPresent(hosts::add);
             } else if (isWanted(ip, question.type()) && seen.add(ByteBuffer.wrap(ip))) {
                 draft.answers().add(ResourceRecord.address(question.name(), ttl, ip));
             }
@@ -177,7 +177,7 @@ public final class ServiceAnswers {
         if (draft.answers().isEmpty()) {
             return hosts.isEmpty()
                     ? zone.noData(question.name())
-                    : alias(question, ttl, RecordNames.host(hosts.get(random.nextInt(hosts.size()))));
+                    : alias(question, ttl, hosts.get(random.nextInt(hosts.size())));
         }
         return draft;
     }
@@ -214,16 +214,19 @@ public final class ServiceAnswers {
             if (!seen.add(node.node() + '\n' + Objects.toString(serviceAddress, "") + '\n' + port)) {
                 continue;
             }
-            DnsName nodeName = RecordNames.node(
+            DnsName nodeName = RecordNames.nodeIfValid(
                     node.node(), node.peerName().isEmpty() ? datacenter : node.peerName() + ".peer", domain);
             byte[] ip = Ip.parse(address);
             DnsName target;
             if (ip == null) {
-                target = RecordNames.host(address);
+                target = DnsName.parse(address);
+                if (target == null) {
+                    continue;
+                }
                 draft.aliases().add(new Draft.Alias(target, draft.additional(), ttl));
             } else {
                 boolean isNodeAddress = serviceAddress == null && address.equals(node.address());
-                target = isNodeAddress
+                target = isNodeAddress && nodeName != null
                         ? nodeName
                         : RecordNames.address(ip, node.peerName().isEmpty() ? datacenter : "", domain);
                 draft.additional().add(ResourceRecord.address(target, ttl, ip));
@@ -234,9 +237,11 @@ public final class ServiceAnswers {
                             RecordTypes.SRV,
                             ttl,
                             new Data.Service(PRIORITY, weight(instance), port & 0xFFFF, target)));
-            addMeta(draft, node, nodeName, ttl);
+            if (nodeName != null) {
+                addMeta(draft, node, nodeName, ttl);
+            }
         }
-        return draft;
+        return draft.answers().isEmpty() ? zone.noData(question.name()) : draft;
     }
 
     private void addMeta(Draft draft, Node node, DnsName nodeName, int ttl) {

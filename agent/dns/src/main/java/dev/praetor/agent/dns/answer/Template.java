@@ -7,7 +7,6 @@ import dev.praetor.agent.dns.message.Query;
 import dev.praetor.agent.dns.message.QueryParser;
 import dev.praetor.agent.dns.message.RecordTypes;
 import dev.praetor.agent.dns.message.ResourceRecord;
-import dev.praetor.agent.dns.message.UnwritableException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -221,12 +220,8 @@ public final class Template {
         System.arraycopy(bytes, messageAt() + from, target, offset, to - from);
     }
 
-    /**
-     * Encodes a response.
-     *
-     * @throws UnwritableException if a record cannot be encoded, in which case no response is sent
-     */
-    public static Template of(DnsQuestion question, Draft draft, boolean compress) throws UnwritableException {
+    /** Encodes a response. */
+    public static Template of(DnsQuestion question, Draft draft, boolean compress) {
         MessageWriter writer = new MessageWriter(compress);
         for (int at = 0; at < QueryParser.HEADER; at += 2) {
             writer.writeShort(0);
@@ -307,8 +302,7 @@ public final class Template {
         SHORT.set(out, at, (short) value);
     }
 
-    private static int[] write(List<ResourceRecord> records, MessageWriter writer, List<Integer> serials)
-            throws UnwritableException {
+    private static int[] write(List<ResourceRecord> records, MessageWriter writer, List<Integer> serials) {
         int[] starts = new int[records.size()];
         for (int i = 0; i < starts.length; i++) {
             starts[i] = writer.length();
@@ -357,7 +351,6 @@ public final class Template {
                 + switch (record.data()) {
                     case Data.Address address -> address.bytes().length;
                     case Data.Service service -> 6 + service.target().length();
-                    case Data.Text text -> 1 + text.string().length;
                     case Data.Pointer pointer -> pointer.name().length();
                     case Data.Authority authority ->
                         authority.server().length() + authority.mailbox().length() + 20;

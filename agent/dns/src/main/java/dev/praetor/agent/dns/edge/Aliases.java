@@ -94,8 +94,7 @@ final class Aliases {
     }
 
     private Reply<List<ResourceRecord>> optional(Reply<List<ResourceRecord>> records) {
-        return TimeLimit.within(timers, OPTIONAL_DEADLINE, records)
-                .otherwise(cause -> cause instanceof UnwritableException ? Reply.failed(cause) : Reply.of(List.of()));
+        return TimeLimit.within(timers, OPTIONAL_DEADLINE, records).otherwise(_ -> Reply.of(List.of()));
     }
 
     private static void add(List<ResourceRecord> found, Draft.Alias alias, int requested) {

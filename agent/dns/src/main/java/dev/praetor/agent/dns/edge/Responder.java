@@ -144,16 +144,9 @@ final class Responder {
 
     private @Nullable ByteBuf failed(DnsSettings settings, Query query, boolean tcp, Throwable cause) {
         report(query, cause);
-        if (cause instanceof UnwritableException) {
-            return null;
-        }
         Resolved.DraftSupplier again = () -> Draft.of(ResponseCodes.SERVER_FAILURE);
-        try {
-            Template template = Template.of(query.question(), again.draft(), settings.compress());
-            return assemble(settings, query, tcp, new Resolved.Local(template, again));
-        } catch (UnwritableException e) {
-            return null;
-        }
+        Template template = Template.of(query.question(), Draft.of(ResponseCodes.SERVER_FAILURE), settings.compress());
+        return assemble(settings, query, tcp, new Resolved.Local(template, again));
     }
 
     private void report(Query query, Throwable cause) {

@@ -9,9 +9,6 @@ public sealed interface Data {
     /** SRV (RFC 2782). The target is never compressed. */
     record Service(int priority, int weight, int port, DnsName target) implements Data {}
 
-    /** TXT with one string. Strings over 255 bytes cannot be encoded. */
-    record Text(byte[] string) implements Data {}
-
     /** CNAME, NS or PTR: a name, compressed where it can be. */
     record Pointer(DnsName name) implements Data {}
 

@@ -82,12 +82,8 @@ public final class MessageWriter {
         writeShort(question.recordClass());
     }
 
-    /**
-     * Writes a record, leaving an SOA serial number zero.
-     *
-     * @throws UnwritableException if its data is too long, which leaves the message invalid
-     */
-    public void record(ResourceRecord record) throws UnwritableException {
+    /** Writes a record, leaving an SOA serial number zero. */
+    public void record(ResourceRecord record) {
         name(record.owner(), true);
         writeShort(record.type());
         writeShort(RecordTypes.CLASS_IN);
@@ -100,7 +96,7 @@ public final class MessageWriter {
         bytes[lengthAt + 1] = (byte) length;
     }
 
-    private void data(Data data) throws UnwritableException {
+    private void data(Data data) {
         switch (data) {
             case Data.Address address -> writeBytes(address.bytes());
             case Data.Service service -> {
@@ -108,14 +104,6 @@ public final class MessageWriter {
                 writeShort(service.weight());
                 writeShort(service.port());
                 name(service.target(), false);
-            }
-            case Data.Text text -> {
-                if (text.string().length > 255) {
-                    throw new UnwritableException("string exceeded 255 bytes in txt");
-                }
-                ensureCapacity(1);
-                bytes[end++] = (byte) text.string().length;
-                writeBytes(text.string());
             }
             case Data.Pointer pointer -> name(pointer.name(), true);
             case Data.Authority authority -> {

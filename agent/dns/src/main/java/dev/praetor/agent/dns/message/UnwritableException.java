@@ -1,6 +1,6 @@
 package dev.praetor.agent.dns.message;
 
-/** A record cannot be encoded, such as a TXT string over 255 bytes. The query gets no response. */
+/** A name in the catalog is not a valid domain name. The query gets SERVFAIL. */
 public final class UnwritableException extends Exception {
 
     private static final long serialVersionUID = 1L;

@@ -1,7 +1,6 @@
 package dev.praetor.agent.dns.message;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.praetor.build.Seed;
 import java.util.ArrayList;
@@ -48,13 +47,6 @@ final class MessageWriterTest {
         int start = writer.length();
         writer.record(ResourceRecord.address(name("web.service.CONSUL"), 0, new byte[] {10, 0, 0, 1}));
         assertThat(writer.length() - start).isEqualTo(20 + 14);
-    }
-
-    @Test
-    void rejectsStringsThatAreTooLong() {
-        MessageWriter writer = writerWithQuestion(true, 1);
-        assertThatThrownBy(() -> writer.record(ResourceRecord.text(name("a"), 0, new byte[256])))
-                .isInstanceOf(UnwritableException.class);
     }
 
     @Test

@@ -12,7 +12,7 @@ final class ResponseReaderTest {
     private static final DnsName NAME = Objects.requireNonNull(DnsName.parse("www.example.org"));
     private static final DnsQuestion QUESTION = new DnsQuestion(NAME, RecordTypes.A, RecordTypes.CLASS_IN);
 
-    private static byte[] answer() throws UnwritableException {
+    private static byte[] answer() {
         MessageWriter writer = new MessageWriter(true);
         for (int word : new int[] {99, 0x8183, 1, 2, 0, 0}) {
             writer.writeShort(word);
