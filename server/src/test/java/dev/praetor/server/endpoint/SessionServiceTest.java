@@ -117,6 +117,13 @@ class SessionServiceTest {
     }
 
     @Test
+    void destroyingAMissingSessionWritesNothing() { // row 3.5
+        long index = server.node.consensus().snapshot().index();
+        destroy("11111111-1111-1111-1111-111111111111");
+        assertThat(server.node.consensus().snapshot().index()).isEqualTo(index);
+    }
+
+    @Test
     void expiresAtExactlyTwiceTheTtl() { // row 3.2
         String id = createSession(session().ttl("10s"));
         server.advance(Duration.ofSeconds(20).minusMillis(1));

@@ -96,10 +96,17 @@ public record SessionApply(
         if (id.isEmpty()) {
             throw new RpcException("Must provide ID");
         }
-        Session existing = new GetSession(id).run(consensus.snapshot()).value();
-        if (existing != null) {
-            permissions.require(Resource.SESSION, Access.WRITE, existing.node());
+        // Anyone may destroy a missing session, so that must not reach the log. Only a confirmed leader can tell.
+        Reply<Void> current = GetSession.find(consensus.snapshot(), id) == null ? consensus.readIndex() : Reply.done();
+        return current.then(_ -> destroyIfPresent(id, request, permissions));
+    }
+
+    private Reply<RpcResponse<String>> destroyIfPresent(String id, SessionRequest request, Permissions permissions) {
+        Session existing = GetSession.find(consensus.snapshot(), id);
+        if (existing == null) {
+            return Reply.of(Responses.unshared(""));
         }
+        permissions.require(Resource.SESSION, Access.WRITE, existing.node());
         Session target = SessionBuilder.from(request.session()).id(id).build();
         return propose(proposals.by(permissions), request, target).map(applied -> {
             expiry.forget(id);
