@@ -10,6 +10,7 @@ import dev.praetor.model.acl.ACLRoleCodec;
 import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.acl.ACLTokenCodec;
 import dev.praetor.model.acl.rule.Access;
+import dev.praetor.model.acl.rule.Authorizer;
 import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.wire.MsgpackWriter;
@@ -54,6 +55,10 @@ public final class RemoteTokenResolver {
     private final Duration tokenTtl;
     private final DownPolicy downPolicy;
     private final Permissions downPermissions;
+
+    /** For another datacenter's local token. Consul applies the down policy, which may allow what the default denies. */
+    private final Permissions foreignPermissions;
+
     private final AclCalls calls;
     private final Supplier<AclLookup> replicas;
     private final RemoteObserver observer;
@@ -85,6 +90,9 @@ public final class RemoteTokenResolver {
         this.downPolicy = DownPolicy.of(settings.downPolicy());
         this.downPermissions =
                 new Permissions(downPolicy.authorizer(settings.allowByDefault()), Permissions.FALLBACK_ACCESSOR);
+        this.foreignPermissions = settings.allowByDefault()
+                ? downPermissions
+                : new Permissions(Authorizer.nothing(), Permissions.FALLBACK_ACCESSOR);
         this.calls = calls;
         this.replicas = replicas;
         this.observer = observer;
@@ -138,6 +146,8 @@ public final class RemoteTokenResolver {
         return token(secret).then(this::permissions).otherwise(cause -> switch (cause) {
             // The servers are up, so the down policy would deny a valid token, or allow an invalid one.
             case AclUnavailableException busy when busy.code().isRateLimit() -> Reply.failed(RpcException.from(busy));
+            case AclUnavailableException foreign
+            when foreign.code() == ErrorCode.PERMISSION_DENIED -> Reply.of(foreignPermissions);
             case AclUnavailableException unavailable -> Reply.of(applyDownPolicy(cause));
             case RpcException rejection -> {
                 tokens.remove(secret);

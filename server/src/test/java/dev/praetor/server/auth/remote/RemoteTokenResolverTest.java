@@ -142,6 +142,21 @@ class RemoteTokenResolverTest {
         assertThat(resolve("s")).as("no longer cached").startsWith("primary-dc-down");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"allow", "deny", "extend-cache", "async-cache"})
+    void aLocalTokenOfAnotherDatacenterGetsNoMoreThanTheDefaultPolicy(String policy) {
+        server.tokens.put(
+                "l",
+                server.token("l").policies(FakeAclServer.links("p")).local(true).build());
+        resolver = new RemoteTokenResolver(
+                new RemoteSettings(false, policy, AclTtls.DEFAULT),
+                new AclCalls(server, "dc2", "dc1", Runnable::run),
+                () -> AclLookup.EMPTY,
+                RemoteObserver.NONE,
+                clock);
+        assertThat(resolve("l")).isEqualTo("primary-dc-down");
+    }
+
     @Test
     void rateLimitIsNotAnOutage() {
         resolve("s");
