@@ -46,14 +46,14 @@ final class AvailabilityFaultTest {
             "outage leader hung disk with gossip");
 
     private static final String TOKEN = "aaaaaaaa-0000-4000-8000-000000000001";
-    private static final String ACLS = """
+    static final String ACLS = """
         primary_datacenter = "dc1"
         acl {
           enabled = true, default_policy = "deny"
           tokens { initial_management = "%1$s", default = "%1$s", replication = "%1$s" }
         }
         """.formatted(TOKEN);
-    private static final String PEERING = "ports { grpc_tls = 8503 }\naddresses { grpc_tls = \"0.0.0.0\" }";
+    static final String PEERING = "ports { grpc_tls = 8503 }\naddresses { grpc_tls = \"0.0.0.0\" }";
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.build.Seed;
 import dev.praetor.interop.agent.Profile;
-import dev.praetor.interop.fault.cluster.TwoDatacenters;
+import dev.praetor.interop.fault.cluster.WanLink;
 import dev.praetor.interop.fault.workload.CheckResult;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -25,7 +25,7 @@ final class TwoDatacentersFaultTest {
     @Test
     void datacentersServeDuringAPartitionAndConvergeAfterwards() throws IOException {
         Profile.require("fault");
-        Settings.require(TwoDatacenters.unavailableReason(directory));
+        Settings.require(WanLink.unavailableReason(directory));
         DatacentersRun.Result result = new DatacentersRun(Seed.rounds(1, 4), Seed.VALUE).run(directory);
         assertThat(result.violations()).isEmpty();
         for (CheckResult checkResult : result.checkResults()) {

@@ -1,5 +1,7 @@
 package dev.praetor.interop.fault.cluster;
 
+import dev.praetor.interop.agent.Executable;
+import dev.praetor.interop.agent.RealConsul;
 import dev.praetor.interop.agent.ReplicaComparison;
 import java.io.Closeable;
 import java.io.IOException;
@@ -40,6 +42,7 @@ public final class Cluster implements Closeable {
     /** The last byte of the first client agent's address. Client agents count down, and servers count up from 1. */
     private static final int CLIENT_HOST = 254;
 
+    private final String executable;
     private final Layout layout;
     private final Path directory;
     private final @Nullable Network network;
@@ -54,12 +57,14 @@ public final class Cluster implements Closeable {
     private int otherAgents;
 
     private Cluster(
+            String executable,
             Layout layout,
             Path directory,
             @Nullable FaultLibrary library,
             @Nullable Network network,
             int site,
             boolean closesNetwork) {
+        this.executable = executable;
         this.layout = layout;
         this.directory = directory;
         this.network = network;
@@ -79,13 +84,28 @@ public final class Cluster implements Closeable {
             throws IOException {
         FaultLibrary library = library(layout, directory);
         return start(
-                new Cluster(layout, directory, library, layout.network() ? Network.create() : null, 0, true), flags);
+                new Cluster(
+                        Executable.path(),
+                        layout,
+                        directory,
+                        library,
+                        layout.network() ? Network.create() : null,
+                        0,
+                        true),
+                flags);
+    }
+
+    /** Starts Consul's servers, in a network that reaches nothing else. The cluster's client agents run Consul too. */
+    public static Cluster startConsul(RealConsul consul, Layout layout, Path directory) throws IOException {
+        return start(
+                new Cluster(consul.executable(), layout, directory, null, Network.create(), 0, true),
+                (_, addresses) -> layout.flags(addresses));
     }
 
     /** Starts a cluster in one site of an existing network. The caller closes the network. */
     static Cluster start(Layout layout, Path directory, Network network, int site) throws IOException {
         return start(
-                new Cluster(layout, directory, library(layout, directory), network, site, false),
+                new Cluster(Executable.path(), layout, directory, library(layout, directory), network, site, false),
                 (_, addresses) -> layout.flags(addresses));
     }
 
@@ -134,7 +154,14 @@ public final class Cluster implements Closeable {
         DiskAndClock faults =
                 library == null ? null : new DiskAndClock(library, serverDirectory, host.data(), host.externalData());
         ServerProcess server = new ServerProcess(
-                "s" + number, serverDirectory, host, faults, flags, layout.raftMultiplier(), layout.environment());
+                executable,
+                "s" + number,
+                serverDirectory,
+                host,
+                faults,
+                flags,
+                layout.raftMultiplier(),
+                layout.environment());
         List<ServerProcess> more = new ArrayList<>(servers);
         more.add(server);
         servers = List.copyOf(more);
@@ -151,19 +178,25 @@ public final class Cluster implements Closeable {
     public ServerProcess startClientAgent(String settings) throws IOException {
         List<String> flags = new ArrayList<>(List.of("-hcl=server = false", "-hcl=" + settings));
         joinAddresses(layout.servers()).forEach(address -> flags.add("-retry-join=" + address));
-        return startAgent("client" + (otherAgents + 1), flags);
+        return startAgent(executable, "client" + (otherAgents + 1), flags);
     }
 
     /** Like {@link #startClientAgent}, for the only server of another datacenter. */
     public ServerProcess startDatacenter(String name, String settings) throws IOException {
-        return startAgent(name, List.of("-bootstrap", "-datacenter=" + name, "-hcl=" + settings));
+        return startAgent(executable, name, List.of("-bootstrap", "-datacenter=" + name, "-hcl=" + settings));
     }
 
-    private ServerProcess startAgent(String name, List<String> flags) throws IOException {
+    /** Like {@link #startClientAgent}, for a Praetor server that is to take over from {@link #startConsul}'s servers. */
+    public ServerProcess startStandby() throws IOException {
+        List<String> flags = layout.with("migration { from_consul = true }").flags(joinAddresses(layout.servers()));
+        return startAgent(Executable.path(), "standby" + (otherAgents + 1), flags);
+    }
+
+    private ServerProcess startAgent(String program, String name, List<String> flags) throws IOException {
         int host = CLIENT_HOST - otherAgents++;
         Path own = Files.createDirectories(directory.resolve(name));
-        ServerProcess agent =
-                new ServerProcess(name, own, addHost(host, own), null, flags, layout.raftMultiplier(), Map.of());
+        ServerProcess agent = new ServerProcess(
+                program, name, own, addHost(host, own), null, flags, layout.raftMultiplier(), Map.of());
         agent.start();
         return agent;
     }
@@ -424,6 +457,11 @@ public final class Cluster implements Closeable {
     public void blockGossip(ServerProcess one, ServerProcess other) throws IOException {
         requireNetwork().blockGossip(one.address(), other.address());
         requireNetwork().blockGossip(other.address(), one.address());
+    }
+
+    /** Puts a slow, lossy link between every two agents, including those that start later. The caller closes it. */
+    public WanLink separateAgents(Duration roundTrip, long seed) throws IOException {
+        return requireNetwork().createWanLink(WanLink.compile(directory).orElseThrow(), site, site, roundTrip, seed);
     }
 
     private Network requireNetwork() {

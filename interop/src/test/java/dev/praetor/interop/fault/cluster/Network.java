@@ -5,6 +5,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -120,8 +121,8 @@ final class Network implements Closeable {
     }
 
     /** Creates a WAN link between two sites. The caller closes it. See {@link WanLink#create}. */
-    WanLink createWanLink(Path program, int site, int other, long seed) throws IOException {
-        return WanLink.create(router, program, range(site), range(other), seed);
+    WanLink createWanLink(Path program, int site, int other, Duration roundTrip, long seed) throws IOException {
+        return WanLink.create(router, program, range(site), range(other), roundTrip, seed);
     }
 
     /** Starts dropping all packets from one address or range to another. */

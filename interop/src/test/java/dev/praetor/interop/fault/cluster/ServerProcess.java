@@ -1,7 +1,6 @@
 package dev.praetor.interop.fault.cluster;
 
 import dev.praetor.interop.agent.AgentProcess;
-import dev.praetor.interop.agent.Executable;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -27,6 +26,7 @@ public final class ServerProcess extends AgentProcess implements Closeable {
 
     private static final Pattern BYTES_SENT = Pattern.compile("bytes_sent:(\\d+)");
 
+    private final String executable;
     private final String name;
     private final Path directory;
     private final Host host;
@@ -43,6 +43,7 @@ public final class ServerProcess extends AgentProcess implements Closeable {
      * @param environment extra environment variables
      */
     ServerProcess(
+            String executable,
             String name,
             Path directory,
             Host host,
@@ -51,6 +52,7 @@ public final class ServerProcess extends AgentProcess implements Closeable {
             int raftMultiplier,
             Map<String, String> environment) {
         super(directory.resolve("log"), host.ports(), Duration.ofSeconds(60));
+        this.executable = executable;
         this.name = name;
         this.directory = directory;
         this.host = host;
@@ -140,9 +142,7 @@ public final class ServerProcess extends AgentProcess implements Closeable {
         Map<String, String> variables = new HashMap<>(environment);
         faults().ifPresent(injected -> variables.putAll(injected.environment()));
         startProcess(
-                host.command(List.of(Executable.path())),
-                prepend(flags, "-config-file", configuration.toString()),
-                variables);
+                host.command(List.of(executable)), prepend(flags, "-config-file", configuration.toString()), variables);
         starts++;
         paused = false;
     }

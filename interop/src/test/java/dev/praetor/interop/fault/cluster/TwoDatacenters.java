@@ -18,6 +18,7 @@ import org.awaitility.Awaitility;
 public final class TwoDatacenters implements Closeable {
 
     private static final Duration JOIN_TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration ROUND_TRIP = Duration.ofMillis(60);
 
     /** Uses the default, so that CPU contention among six servers on one machine does not trigger elections. */
     private static final int RAFT_MULTIPLIER = 5;
@@ -42,12 +43,6 @@ public final class TwoDatacenters implements Closeable {
         this.resources = resources;
     }
 
-    /** Returns the reason this machine cannot run two sites, or an empty string if it can. */
-    public static String unavailableReason(Path directory) throws IOException {
-        String reason = Network.unavailableReason();
-        return reason.isEmpty() ? WanLink.unavailableReason(directory) : reason;
-    }
-
     /**
      * Starts both datacenters and waits until each accepts writes and can forward requests to the other.
      *
@@ -60,7 +55,7 @@ public final class TwoDatacenters implements Closeable {
             Network network = Network.create();
             resources.push(network);
             Path program = WanLink.compile(directory).orElseThrow();
-            WanLink link = network.createWanLink(program, 1, 2, seed);
+            WanLink link = network.createWanLink(program, 1, 2, ROUND_TRIP, seed);
             resources.push(link);
             Cluster primary = Cluster.start(layout(servers, "dc1", List.of()), directory.resolve("dc1"), network, 1);
             resources.push(primary);
@@ -112,7 +107,7 @@ public final class TwoDatacenters implements Closeable {
         for (WanMembers others : List.of(secondaryMembers(), primaryMembers())) {
             for (int probe = 0; probe < PROBES; probe++) {
                 Duration time = others.responseTime();
-                if (time.compareTo(WanLink.ONE_WAY_LATENCY.multipliedBy(2)) < 0) {
+                if (time.compareTo(ROUND_TRIP) < 0) {
                     throw new IllegalStateException(others.datacenter() + " responded within " + time);
                 }
             }
@@ -137,8 +132,7 @@ public final class TwoDatacenters implements Closeable {
 
     /** Returns the fraction of packets that the link has dropped so far, from 0 to 1. */
     public double packetLoss() throws IOException {
-        WanLink.Packets packets = link.packets();
-        return 1 - (double) packets.out() / packets.in();
+        return link.packetLoss();
     }
 
     /** Partitions the datacenters in both directions. */

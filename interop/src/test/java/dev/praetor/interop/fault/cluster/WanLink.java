@@ -12,12 +12,9 @@ import java.util.regex.Pattern;
 
 /**
  * A simulated WAN link with latency and packet loss between two address ranges of a {@link Network}. {@code wideline.c}
- * implements it as a network device on the router. Owned by the fault thread.
+ * implements it as a network device on the router. A link from a range to itself separates all hosts in it. Owned by the fault thread.
  */
-final class WanLink implements Closeable {
-
-    /** The minimum one-way latency. */
-    static final Duration ONE_WAY_LATENCY = Duration.ofMillis(30);
+public final class WanLink implements Closeable {
 
     private static final int LOSS_PER_10000 = 150;
     private static final String DEVICE = "wide";
@@ -44,25 +41,25 @@ final class WanLink implements Closeable {
     }
 
     /**
-     * Returns the reason this machine cannot create a link, or an empty string if it can. Assumes that it can create a
-     * network.
+     * Returns the reason this machine cannot create a link, or an empty string if it can.
      */
-    static String unavailableReason(Path directory) throws IOException {
+    public static String unavailableReason(Path directory) throws IOException {
+        String reason = Network.unavailableReason();
+        if (!reason.isEmpty()) {
+            return reason;
+        }
         Optional<Path> program = compile(directory);
         if (program.isEmpty()) {
             return CCompiler.NO_COMPILER;
         }
         try (Network network = Network.create();
-                WanLink link = network.createWanLink(program.get(), 1, 2, 0)) {
-            link.packets();
+                WanLink link = network.createWanLink(program.get(), 1, 2, Duration.ZERO, 0)) {
+            link.packetLoss();
             return "";
         } catch (IOException failure) {
             return "network devices cannot be made here: " + failure.getMessage();
         }
     }
-
-    /** The number of packets that entered and left the link. */
-    record Packets(long in, long out) {}
 
     /**
      * Creates the link.
@@ -72,12 +69,12 @@ final class WanLink implements Closeable {
      * @param other the range at the other end
      * @param seed the seed for packet loss
      */
-    static WanLink create(NamespaceHolder router, Path program, String one, String other, long seed)
+    static WanLink create(NamespaceHolder router, Path program, String one, String other, Duration roundTrip, long seed)
             throws IOException {
         List<String> command = List.of(
                 program.toString(),
                 DEVICE,
-                Long.toString(ONE_WAY_LATENCY.toNanos() / 1000),
+                Long.toString(roundTrip.dividedBy(2).toNanos() / 1000),
                 Integer.toString(LOSS_PER_10000),
                 Long.toUnsignedString(seed));
         Process process = new ProcessBuilder(router.enter(command))
@@ -96,7 +93,7 @@ final class WanLink implements Closeable {
                 && ip link set %1$s up txqueuelen 4096 && ip route add default dev %1$s table 100 \
                 && ip rule add pref 200 iif %1$s lookup main \
                 && ip rule add pref 300 from %2$s to %3$s lookup 100 \
-                && ip rule add pref 300 from %3$s to %2$s lookup 100\
+                && ip rule add pref 301 from %3$s to %2$s lookup 100\
                 """.formatted(DEVICE, one, other));
             return line;
         } catch (IOException failure) {
@@ -105,13 +102,14 @@ final class WanLink implements Closeable {
         }
     }
 
-    Packets packets() throws IOException {
+    /** Returns the fraction of packets that the link has dropped so far, from 0 to 1. */
+    public double packetLoss() throws IOException {
         String devices = router.run("cat", "/proc/net/dev");
         Matcher counts = COUNTS.matcher(devices);
         if (!counts.find()) {
             throw new IOException("no device " + DEVICE + " in\n" + devices);
         }
-        return new Packets(Long.parseLong(counts.group("in")), Long.parseLong(counts.group("out")));
+        return 1 - (double) Long.parseLong(counts.group("out")) / Long.parseLong(counts.group("in"));
     }
 
     @Override
