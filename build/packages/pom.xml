@@ -11,7 +11,7 @@
   <artifactId>praetor-packages</artifactId>
   <packaging>pom</packaging>
   <name>Praetor packages</name>
-  <description>Archives, Debian packages and container images that bundle a Java runtime.</description>
+  <description>Archives, Debian packages, RPMs and container images that bundle a Java runtime.</description>
   <properties>
     <!-- Tells make.sh what Maven was asked for, so that a plain `mvn verify` does not build packages that it would not test. -->
     <packages.goals>goals ${session.goals}</packages.goals>

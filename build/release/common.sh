@@ -16,7 +16,7 @@ require_empty() {
     [ ! -e "$1" ] || [ -z "$(ls -A "$1")" ] || fail "$1 is not empty; name a new directory"
 }
 
-# The x86-64 archive and Debian package bundle the build machine's JDK.
+# The x86-64 archive, Debian package and RPM bundle the build machine's JDK.
 require_patched_jdk() {
     "$root/build/packages/src/main/build/check-runtime.sh" "$("$root/praetor" --jdk)" || fail 'set JAVA_HOME to a newer JDK 25'
 }

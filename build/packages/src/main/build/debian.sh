@@ -15,47 +15,18 @@ put() {
 
 # Prints a source file with its placeholders filled in.
 fill() {
-    sed "s|@LIBC@|${libc#GLIBC_}|; s|@VERSION@|$version|; s|@ARCHITECTURE@|$architecture|; s|@SIZE@|$(du -sk "$root" | cut -f1)|; s|@MAINTAINER@|$maintainer|" \
+    sed "s|@LIBC@|${libc%% *}|; s|@VERSION@|$version|; s|@ARCHITECTURE@|$architecture|; s|@SIZE@|$(du -sk "$root" | cut -f1)|; s|@MAINTAINER@|$maintainer|" \
         "$sources/$1"
 }
 
 umask 022
-libc=$(find "$bundle/runtime" "$bundle/lib/native" -type f -name '*.so' -exec grep -aoh 'GLIBC_2\.[0-9]*' {} + | sort -Vu | tail -n 1)
+libc=$("${0%/*}/required-glibc.sh" "$bundle/runtime" "$bundle/lib/native")
 rm -rf "$root"
-mkdir -p "$root/etc/praetor" "$root/usr/lib" "$root/usr/bin" "$root/DEBIAN"
-cp -a "$bundle" "$root/usr/lib/praetor"
-# See image-cache.sh.
-if [ -d "$target/cache-$architecture" ]; then
-    rm -f "$root"/usr/lib/praetor/cache/command-*.aot
-    install -m 644 "$target/cache-$architecture"/* "$root/usr/lib/praetor/cache"
-fi
-# Debian's permissions: shared libraries are not executable, and root may write every file.
-chmod -R u+w "$root/usr/lib/praetor"
-find "$root/usr/lib/praetor" -type f -name '*.so' -exec chmod 644 {} +
-ln -s ../lib/praetor/praetor "$root/usr/bin/praetor"
-# The manual keeps the archive's layout, so that its relative links work.
-manual=$root/usr/share/doc/praetor
-mkdir -p "$manual"
-for file in "$root"/usr/lib/praetor/*; do
-    case ${file##*/} in
-        LICENSE | NOTICE | THIRD-PARTY.md) ln -s "../../../lib/praetor/${file##*/}" "$manual" ;;
-        *.md | bench | docs | examples | spec) mv "$file" "$manual" ;;
-    esac
-done
-# Prometheus and Grafana configurations refer to this path.
-cp -a "$manual/docs/monitoring" "$manual"
-cat "$sources/copyright" "$bundle/THIRD-PARTY.md" >"$manual/copyright"
-fill changelog | gzip -9n >"$manual/changelog.gz"
-rm -f "$root/usr/lib/praetor/praetor.service" "$root/usr/lib/praetor/hardening.conf"
-rm -f "$root/usr/lib/praetor/mirror/praetor-mirror@.service"
-put 644 praetor-mirror@.service usr/lib/systemd/system/praetor-mirror@.service
-put 644 praetor.service usr/lib/systemd/system/praetor.service
-put 644 hardening.conf usr/share/praetor/hardening.conf
-put 644 praetor.hcl usr/share/praetor/praetor.hcl
-put 644 praetor.completion usr/share/bash-completion/completions/praetor
+mkdir -p "$root/etc/praetor" "$root/DEBIAN"
+"${0%/*}/system-files.sh" "$bundle" "$target/cache-$architecture" "$root"
+cat "$sources/copyright" "$bundle/THIRD-PARTY.md" >"$root/usr/share/doc/praetor/copyright"
+fill changelog | gzip -9n >"$root/usr/share/doc/praetor/changelog.gz"
 put 644 lintian-overrides usr/share/lintian/overrides/praetor
-put 644 praetor.1 usr/share/man/man1/praetor.1
-gzip -9n "$root/usr/share/man/man1/praetor.1"
 put 755 postinst DEBIAN/postinst
 put 755 prerm DEBIAN/prerm
 put 755 postrm DEBIAN/postrm

@@ -2,8 +2,9 @@
 # image-cache.sh WORK ARCHITECTURE RUNTIME: creates the startup caches for the image layers in WORK/system and
 # WORK/program, as a separate layer in WORK/cache. The JVM accepts a cache only if the jars are at the same paths, so
 # training runs inside the image's file system, in unprivileged namespaces. If those are unavailable or the architecture
-# differs, the image has no cache. The Debian package has the same paths but its own RUNTIME, so its caches are created
-# here too, and left beside WORK in cache-ARCHITECTURE. Failed training is an error if PRAETOR_RELEASE is set.
+# differs, the image has no cache. The Debian package and the RPM have the same paths but their own RUNTIME, so their
+# caches are created here too, and left beside WORK in cache-ARCHITECTURE.
+# Failed training is an error if PRAETOR_RELEASE is set.
 work=$1 architecture=$2 runtime=$3
 case $(uname -m):$architecture in
     x86_64:amd64 | aarch64:arm64) ;;
@@ -38,5 +39,5 @@ rm -rf "$home/runtime"
 cp -a "$runtime" "$home/runtime"
 # The JVM compares the modules file with the one that it trained with, so use the timestamp of the Debian package.
 find "$home/runtime" -exec touch -h -d 2026-01-01T00:00:00Z {} +
-train 'Debian package' "${work%/*}/cache-$architecture"
+train 'system packages' "${work%/*}/cache-$architecture"
 rm -rf "$root"

@@ -1,6 +1,6 @@
 #!/bin/sh
-# make.sh DISTRIBUTION TARGET VERSION [MAVEN_GOALS]: builds the archives, Debian packages and container images with a
-# bundled Java runtime into TARGET, for x86-64 and arm64. arm64 needs a JDK 25 for that platform with a `jmods`
+# make.sh DISTRIBUTION TARGET VERSION [MAVEN_GOALS]: builds the archives, Debian packages, RPMs and container images with
+# a bundled Java runtime into TARGET, for x86-64 and arm64. arm64 needs a JDK 25 for that platform with a `jmods`
 # directory, either in PRAETOR_JDK_ARM64 or under /usr/lib/jvm. Without one, arm64 is skipped with a notice.
 # PRAETOR_COMPRESSION sets the gzip level of every package, from 1 to 9; the default is 6.
 set -e
@@ -25,13 +25,18 @@ make() {
     cp "$work/$name/sbom.cdx.json" "$target/$name-linux-$platform.cdx.json"
     pack "$work" "$name" "$target/$name-linux-$platform.tar.gz" &
     archive=$!
-    # Building the image also creates the Debian package's startup cache.
+    # Building the image also creates the startup cache of the Debian package and the RPM.
     rm -rf "$target/cache-$architecture"
     "$here/image.sh" "$work/$name" "$target" "$version" "$architecture" "$("$program/praetor" --jdk)"
     if command -v dpkg-deb >/dev/null 2>&1; then
         "$here/debian.sh" "$work/$name" "$target" "$version" "$architecture"
     else
         say "skipping the $architecture Debian package: dpkg-deb is not installed"
+    fi
+    if command -v rpmbuild >/dev/null 2>&1; then
+        "$here/rpm.sh" "$work/$name" "$target" "$version" "$architecture"
+    else
+        say "skipping the $architecture RPM: rpmbuild is not installed"
     fi
     wait "$archive"
 }

@@ -9,6 +9,9 @@ modules=java.base,java.logging,java.naming,java.net.http,java.sql,jdk.jfr,jdk.ma
 # These tools exit before the optimizing compiler pays off.
 briefly=-J-XX:TieredStopAtLevel=1
 "$jdk/bin/jlink" $briefly -J-XX:+UseSerialGC ${jmods:+--module-path "$jmods"} --add-modules "$modules" --no-header-files --no-man-pages --output "$runtime"
+# The runtime's glibc requirement depends on its vendor, which jlink does not record.
+origin=${jmods%/jmods}
+grep '^IMPLEMENTOR=' "${origin:-$jdk}/release" >>"$runtime/release" || true
 find "$runtime" -name '*.debuginfo' -delete
 # jlink copies the JDK's trust store, which Debian fills with the build machine's CAs. Praetor uses the system's CAs.
 # keytool cannot create an empty store directly.

@@ -1,12 +1,14 @@
 #!/bin/sh
-# maintainer-scripts.sh CHECKOUT SCENARIO: installs, upgrades and removes the package on a scratch system. Exits with 1 at the first failed check.
+# maintainer-scripts.sh CHECKOUT SCENARIO: installs, upgrades and removes a package on a scratch system. Exits with 1 at the first failed check.
 set -eu
 checkout=$1
 # shellcheck source=interop/src/test/resources/packages/scratch-system.sh
 . "${0%/*}/scratch-system.sh"
 scratch_system
-build_package 1
-build_package 2
+case $2 in
+    rpm_*) build_rpm 1 && build_rpm 2 ;;
+    *) build_package 1 && build_package 2 ;;
+esac
 
 # A running systemd, as far as the package can tell.
 mkdir -p /run/systemd/system
@@ -117,6 +119,54 @@ purge_keeps_backups_and_their_owner() {
     install -o praetor /dev/null /var/backups/praetor/consul-1.snap
     quiet_dpkg --purge praetor
     need test "$(stat -c %U /var/backups/praetor/consul-1.snap)" = praetor
+}
+
+rpm_installation_bootstraps_nothing() {
+    quiet_rpm --install praetor-1-1.x86_64.rpm
+    need test "$(stat -c %U:%G:%a /etc/praetor $config /var/lib/praetor /var/backups/praetor | xargs)" = \
+        'root:praetor:750 root:praetor:640 praetor:praetor:700 praetor:praetor:700'
+    need cmp $config "$checkout/build/packages/src/main/debian/praetor.hcl"
+    need not called 'start|restart|try-restart|enable'
+    need test ! -L $link -a /usr/bin/consul -ef /usr/bin/praetor
+}
+
+rpm_upgrade_only_restarts_what_runs() {
+    quiet_rpm --install praetor-1-1.x86_64.rpm
+    mkdir -p ${link%/*} /etc/praetor-mirror
+    ln -s /usr/lib/systemd/system/praetor.service $link
+    echo 'node_name = "s1"' >$config
+    : >/run/systemctl-calls
+    quiet_rpm --upgrade praetor-2-1.x86_64.rpm
+    need test "$(paste -sd , /run/systemctl-calls)" = \
+        '--system daemon-reload,try-restart praetor.service,try-restart praetor-mirror@*.service'
+    need test "$(cat $config)" = 'node_name = "s1"' -a "$(ls /etc/praetor)" = praetor.hcl
+    need test -L $link -a -x /usr/bin/consul -a -d /var/lib/praetor
+}
+
+rpm_upgrade_keeps_a_deleted_configuration_deleted() {
+    quiet_rpm --install praetor-1-1.x86_64.rpm
+    rm $config
+    quiet_rpm --upgrade praetor-2-1.x86_64.rpm
+    need test ! -e $config
+}
+
+rpm_removal_stops_the_service_and_keeps_its_data() {
+    quiet_rpm --install praetor-1-1.x86_64.rpm
+    mkdir -p ${link%/*} /usr/lib/praetor/cache
+    ln -s /usr/lib/systemd/system/praetor.service $link
+    install -o praetor /dev/null /var/lib/praetor/node-id
+    touch /usr/lib/praetor/cache/agent.aot
+    quiet_rpm --erase praetor
+    need called stop
+    need test ! -L $link -a ! -L /usr/bin/consul -a ! -e /usr/lib/praetor
+    need test -f $config -a "$(stat -c %U /var/lib/praetor/node-id)" = praetor
+}
+
+rpm_leaves_another_consul_alone() {
+    echo other >/usr/bin/consul
+    quiet_rpm --install praetor-1-1.x86_64.rpm
+    quiet_rpm --erase praetor
+    need test "$(cat /usr/bin/consul)" = other
 }
 
 "$2"

@@ -1,4 +1,4 @@
-# Functions for tests that install the Debian package with the real dpkg, without changing the machine. Source this file in a mount namespace of its own,
+# Functions for tests that install the Debian package or the RPM with the real dpkg or rpm, without changing the machine. Source this file in a mount namespace of its own,
 # from an empty directory, with $checkout set to the root of the source tree.
 # shellcheck shell=sh disable=SC2154
 
@@ -17,14 +17,32 @@ scratch_system() {
     export PATH=/usr/sbin:/usr/bin:/sbin:/bin
 }
 
-# Builds praetor_VERSION_all.deb with the project's script. Its launcher does nothing, which saves packing a Java runtime and creating the startup cache.
-build_package() {
+# Creates a bundle whose launcher does nothing, which saves packing a Java runtime and creating the startup cache.
+create_bundle() {
     mkdir -p bundle/runtime bundle/lib/native bundle/docs/monitoring
-    echo GLIBC_2.17 >bundle/runtime/libjava.so
+    printf '\177ELF GLIBC_2.17' >bundle/runtime/libjava.so
     cp "$checkout/build/distribution/src/main/notices/THIRD-PARTY.md" bundle
     printf '#!/bin/sh\n' >bundle/praetor
     chmod 755 bundle/praetor
+}
+
+# Builds praetor_VERSION_all.deb with the project's script.
+build_package() {
+    create_bundle
     "$checkout/build/packages/src/main/build/debian.sh" "$PWD/bundle" "$PWD" "$1" all >/dev/null
+}
+
+# Builds praetor-VERSION-1.x86_64.rpm with the project's script.
+build_rpm() {
+    create_bundle
+    "$checkout/build/packages/src/main/build/rpm.sh" bundle . "$1" amd64 >/dev/null
+}
+
+# Runs rpm, whose database knows none of the system's libraries. rpm only warns if a script fails, so a warning is an error.
+quiet_rpm() {
+    rpm --dbpath /var/lib/rpm --nodeps "$@" >rpm.log 2>&1 </dev/null && ! grep -E '^(warning|error):' rpm.log && return
+    cat rpm.log
+    return 1
 }
 
 # Runs dpkg without a terminal, so that a prompt is an error. Prints its output only if it fails.
