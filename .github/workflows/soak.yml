@@ -19,10 +19,10 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - name: List the stages, except the one that needs HashiCorp's binaries
+      - name: List the stages, except those that need HashiCorp's binaries
         id: list
         shell: bash
-        run: .ci/soak --list | jq -nrR '"stages=\([inputs | split(" ")[0]] - ["consul"])"' >>"$GITHUB_OUTPUT"
+        run: .ci/soak --list | jq -nrR '"stages=\([inputs | split(" ")[0]] - ["consul", "slow-links"])"' >>"$GITHUB_OUTPUT"
 
   stage:
     name: ${{ matrix.stage }}
@@ -48,7 +48,7 @@ jobs:
       - name: Run the stage
         env:
           STAGE: ${{ matrix.stage }}
-        run: .ci/soak "$STAGE"
+        run: .ci/soak --new-seed "$STAGE"
       - name: Keep the logs and screenshots of a failure
         if: failure()
         uses: actions/upload-artifact@v6

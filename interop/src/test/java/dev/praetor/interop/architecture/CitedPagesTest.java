@@ -28,7 +28,7 @@ final class CitedPagesTest {
 
     /** Recordings, generated and third-party files, and code that names pages which do not exist. */
     private static final Pattern UNCHECKED = Pattern.compile("\\.(?:md|png|gz|jar|zip)$|package-lock\\.json$|^ui/dist/"
-            + "|/resources/(?:golden|released)/|/notices/licenses/|/(?:CitedPages|DocumentLinks)Test\\.java$"
+            + "|/resources/(?:golden|released)/|/notices/licenses/|/(?:CitedPages|DocumentLinks|SoakScript)Test\\.java$"
             + "|^build/site/\\.vitepress/pages\\.ts$");
 
     /** Skips Markdown links. They are the source of a generated page, where {@link DocumentLinksTest} checks them. */

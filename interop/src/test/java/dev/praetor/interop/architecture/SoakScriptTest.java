@@ -37,9 +37,11 @@ final class SoakScriptTest {
 
         during("b", "");
         assertThat(soak("", 0)).containsExactly("b");
-        assertThat(shell(".ci/soak --status").assertSuccess()).containsPattern("\nb .* passed in attempt 2");
+        assertThat(shell("commit && git clone -q . ../clone && HOME=/nowhere ../clone/.ci/soak --status")
+                        .assertSuccess())
+                .containsPattern("\na .* passed\nb .* passed, after a failure at \\w+\nc .* passed\n");
         assertThat(shell("sort -u ../seeds").assertSuccess().lines()).hasSize(1);
-        assertThat(soak("--new-seed c", 0)).containsExactly("c");
+        assertThat(soak("--new-seed", 0)).as("the most failures first").containsExactly("b", "a", "c");
     }
 
     @Test
@@ -53,18 +55,47 @@ final class SoakScriptTest {
     }
 
     @Test
-    void resultsSurviveOnlyChangesToTheManual() throws IOException {
+    void onlyTheProductAndTheOwnTestsAndPagesOfAStageVoidItsResult() throws IOException {
         createRepository();
         soak("", 0);
-        shell("mkdir -p bench && touch README.md bench/README.md docs/start/install.md && commit")
-                .assertSuccess();
-        soak("--status", 0);
 
-        shell("touch docs/monitoring/alerts.yml").assertSuccess();
-        assertThat(soak("", 2)).isEmpty();
-        shell("commit").assertSuccess();
-        soak("--status", 1);
-        assertThat(soak("", 0)).containsExactly("a", "b", "c");
+        assertThat(voidedBy("SECURITY.md spec/cli.md docs/cited.md cli/src/test/MainTest.java"))
+                .isEmpty();
+        assertThat(voidedBy("docs/included.md")).containsExactly("b");
+        assertThat(voidedBy("$tests/fault/ATest.java")).containsExactly("a", "b");
+        assertThat(voidedBy("docs/run.md")).containsExactly("c");
+        assertThat(voidedBy("build/site/run")).containsExactly("a");
+        assertThat(voidedBy("docs/monitoring/alerts.yml")).containsExactly("a", "b", "c");
+
+        shell("echo >>docs/run.md").assertSuccess();
+        assertThat(soak("c", 2)).as("with an uncommitted page").isEmpty();
+    }
+
+    @Test
+    void carriesOverOnlyPassesWhoseOwnTestsAreUnchanged() throws IOException {
+        createRepository();
+        soak("", 0);
+        shell("touch cli/Main.java && echo >>docs/run.md && commit").assertSuccess();
+        String carryOver = "--carry-over 'The fix changes only a command.'";
+        soak(carryOver, 2);
+
+        soak("a", 0);
+        assertThat(soak(carryOver, 1)).isEmpty();
+        assertThat(soak("", 0)).containsExactly("c");
+        String before = shell("git rev-parse --short=12 HEAD~").assertSuccess().strip();
+        assertThat(shell(".ci/soak --status").assertSuccess())
+                .containsPattern("\nb +" + before + " .* passed, not repeated at \\w+: The fix changes only a command");
+    }
+
+    @Test
+    void givesConsulOnlyToTheStagesThatNeedIt() throws IOException {
+        createRepository();
+        shell("sed -i '/^b/s/$/ CONSUL_BINARY/' .ci/soak-stages").assertSuccess();
+        assertThat(soak("b", 1)).isEmpty();
+
+        during("a", "test -z \"$CONSUL_BINARY\"");
+        during("b", "test -x \"$CONSUL_BINARY\"");
+        shell("CONSUL_BINARY=.ci/install .ci/soak a b").assertSuccess();
     }
 
     @Test
@@ -111,9 +142,14 @@ final class SoakScriptTest {
 
     private void createRepository() throws IOException {
         ExternalProgram.require("git");
+        ExternalProgram.require("python3");
         Path ci = Files.createDirectories(directory.resolve("checkout/.ci"));
-        Files.copy(Executable.root().resolve(".ci/soak"), ci.resolve("soak"), StandardCopyOption.COPY_ATTRIBUTES);
-        Files.writeString(ci.resolve("soak-stages"), "a a fault/ATest#one\nb b fault/ATest#two,fault/*\nc c *\n");
+        for (String file : List.of("soak", "soak-inputs")) {
+            Files.copy(Executable.root().resolve(".ci/" + file), ci.resolve(file), StandardCopyOption.COPY_ATTRIBUTES);
+        }
+        Files.writeString(ci.resolve("soak-results"), "# No results.\n");
+        Files.writeString(
+                ci.resolve("soak-stages"), "a a fault/ATest#one +build/site/*\nb b fault/ATest#two,fault/*\nc c *\n");
         Files.writeString(ci.resolve("run"), """
             #!/bin/sh
             echo "$1" >>../ran
@@ -121,9 +157,14 @@ final class SoakScriptTest {
             [ ! -f "../$1.sh" ] || . "../$1.sh"
             """);
         shell("""
-            tests=interop/src/test/java/dev/praetor/interop
-            mkdir -p docs/{monitoring,start} $tests/fault
-            touch $tests/{fault/A,fault/B,C}Test.java
+            resources=interop/src/test/resources
+            mkdir -p docs/monitoring spec cli/src/test build/site $tests/fault $resources/guest
+            touch $tests/fault/ATest.java docs/{cited,included,run}.md build/site/run interop/pom.xml
+            echo 'package dev.praetor.interop.fault; /** See "docs/cited.md". */ Guest guest;' >$tests/fault/BTest.java
+            echo 'run("/guest/" + name);' >$tests/fault/Guest.java
+            echo '<!-- include: docs/included.md -->' >$resources/guest/scenario.md
+            echo 'ManualRun.selected("plain");' >$tests/CTest.java
+            echo 'plain docs/run.md' >$resources/manual-runs.txt
             touch .ci/install .ci/install-tool
             chmod +x .ci/*
             echo /.ci/logs >.gitignore
@@ -134,6 +175,12 @@ final class SoakScriptTest {
 
     private void during(String stage, String commands) throws IOException {
         Files.writeString(directory.resolve(stage + ".sh"), commands);
+    }
+
+    /** Commits a change to the files, and returns the stages that run again. */
+    private List<String> voidedBy(String files) throws IOException {
+        shell("echo | tee -a " + files + " && commit").assertSuccess();
+        return soak("", 0);
     }
 
     /** Returns the stages that ran. */
@@ -147,6 +194,7 @@ final class SoakScriptTest {
     private ExternalProgram.Result shell(String commands) {
         String setup = """
             cd checkout
+            tests=interop/src/test/java/dev/praetor/interop
             commit() { git add -A && git -c user.name=Test -c user.email=test@example.com commit -qm Change; }
             """;
         return ExternalProgram.runToExit(
