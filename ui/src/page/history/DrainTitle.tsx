@@ -10,9 +10,9 @@ import { maintenanceActionOf } from './describe';
 
 /** Names a maintenance check after the change that created it, such as "web-1 drained by alice". */
 export function DrainTitle({ check }: { check: Check }): JSX.Element {
-    const { Node, ServiceID, ServiceName, CheckID, CreateIndex, Sidecar } = check;
+    const { Node, ServiceID, CheckID, CreateIndex, Sidecar } = check;
     const own = useSession()?.accessor;
-    const query = { kind: 'maintenance', node: Node, name: Sidecar ?? ServiceName, dc: useDatacenter() };
+    const query = { kind: 'check', node: Node, until: CreateIndex, dc: useDatacenter() };
     const records = useFetched<readonly HistoryRecord[]>(withQuery(HISTORY, query), CreateIndex);
     // The latest drain in history may be another one, for example after a restore.
     const drain = records?.find(({ ID, Index }) => ID === CheckID && Index === CreateIndex);

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * A health check. Those of a service summary have only an ID and a state.
  *
  * @param serviceId empty for a node's check
- * @param createIndex in decimal, which identifies the check's record in history
+ * @param createIndex identifies the check's record in history; 0 if unknown
  */
 public record FailingCheck(
         String node,
@@ -21,7 +21,7 @@ public record FailingCheck(
         HealthState state,
         String output,
         String notes,
-        String createIndex) {
+        long createIndex) {
 
     /** Maintenance explains every other failure, and an unreachable agent runs no checks. */
     static final Comparator<FailingCheck> BEST_CAUSE_FIRST = Comparator.comparingInt(check -> switch (check.state()) {
@@ -46,7 +46,7 @@ public record FailingCheck(
                                 stateOf(check.checkId(), check.status(), OtherRole.isReportedBy(check.output())),
                                 check.output(),
                                 check.notes(),
-                                Long.toUnsignedString(check.raftIndex().createIndex())))
+                                check.raftIndex().createIndex()))
                         .toList();
     }
 

@@ -79,12 +79,14 @@ public record Selection(Set<HistoryKind> kinds, NameFilter names, Set<String> no
         List<HistoryKind> stored = Stream.of(HistoryKind.values())
                 .filter(kind -> Section.of(kind) == section)
                 .toList();
-        if (names.matchesAll() && stored.stream().allMatch(kind -> kinds.contains(kind) || kind == HistoryKind.TRIAL)) {
+        if (names.matchesAll()
+                && !onlyMaintenance
+                && stored.stream().allMatch(kind -> kinds.contains(kind) || kind == HistoryKind.TRIAL)) {
             return List.of();
         }
         return stored.stream()
                 .filter(kinds::contains)
-                .map(kind -> Term.name(kind, names))
+                .map(kind -> onlyMaintenance && kind == HistoryKind.CHECK ? Term.MAINTENANCE : Term.name(kind, names))
                 .toList();
     }
 }

@@ -17,12 +17,16 @@ import java.util.List;
 record Term(Bytes key, boolean exact) {
 
     private static final int NODE = 0xff;
+    private static final int DRAIN = 0xfe;
 
     /** In bytes. Longer names share the term of their prefix. */
     private static final int MAX_NAME = 200;
 
     /** Trials are rare and have many names, so they share one term. */
     static final Term TRIALS = of(HistoryKind.TRIAL.code(), Bytes.EMPTY, true);
+
+    /** The starts and ends of drains, which are few among the records of checks. Blocks from before 0.9.0 lack it. */
+    static final Term MAINTENANCE = of(DRAIN, Bytes.EMPTY, true);
 
     static Term name(HistoryKind kind, NameFilter names) {
         return kind == HistoryKind.TRIAL
@@ -36,6 +40,9 @@ record Term(Bytes key, boolean exact) {
 
     static List<Term> of(HistoryRecord record) {
         Term name = name(record.kind(), new NameFilter(record.name(), false));
+        if (record.switchesMaintenance()) {
+            return List.of(name, node(record.node()), MAINTENANCE);
+        }
         return record.kind().isCatalog() ? List.of(name, node(record.node())) : List.of(name);
     }
 

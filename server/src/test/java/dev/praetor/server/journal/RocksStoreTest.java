@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.base.Bytes;
 import dev.praetor.build.SeedSource;
+import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.history.Author;
 import dev.praetor.model.history.HistoryKind;
 import dev.praetor.model.history.HistoryOp;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -139,6 +141,26 @@ final class RocksStoreTest {
                     .isNotEmpty()
                     .isEqualTo(records.stream().filter(hasAny(List.of(term))).toList());
         }
+    }
+
+    @Test
+    void aSelectionOfChangesReadsNoHealthTransitions() {
+        HistoryRecord drain = check(300, HealthCheck.NODE_MAINTENANCE, HistoryOp.CREATE);
+        store.add(
+                SEGMENT,
+                LongStream.rangeClosed(1, 700)
+                        .mapToObj(index -> index == drain.index() ? drain : check(index, "ready", HistoryOp.UPDATE))
+                        .toList());
+        store.save(new Manifest());
+        Set<HistoryKind> kinds = Set.of(HistoryKind.NODE, HistoryKind.SERVICE, HistoryKind.CHECK);
+
+        assertThat(scan(new Selection(kinds, NameFilter.ALL, Set.of(), true).terms(Section.CATALOG), ALL))
+                .containsExactly(drain);
+    }
+
+    private static HistoryRecord check(long index, String id, HistoryOp op) {
+        return new HistoryRecord(
+                index, index, HistoryKind.CHECK, Bytes.EMPTY, "n1", id, op, Author.CLUSTER, null, Bytes.of("x"));
     }
 
     @Test

@@ -6,6 +6,7 @@ import dev.praetor.cli.client.ConsulClient;
 import dev.praetor.cli.client.OptionalRequest;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.command.history.Change;
+import dev.praetor.cli.command.history.DrainLookup;
 import dev.praetor.model.report.InstanceDrain;
 import java.time.Duration;
 import java.util.HashMap;
@@ -41,14 +42,7 @@ final class DrainText {
     }
 
     private Optional<Change> read(String node, InstanceDrain drain) throws ClientException {
-        Target request = target.apply("/v1/praetor/history")
-                .with("kind", "check")
-                .with("node", node)
-                .with("since", Long.toUnsignedString(drain.index() - 1))
-                .with("until", Long.toUnsignedString(drain.index()));
-        return client.get(request).objects().stream()
-                .filter(fields -> drain.checkId().equals(fields.get("ID")))
-                .map(Change::new)
-                .findFirst();
+        DrainLookup lookup = new DrainLookup(node, drain.checkId(), drain.index());
+        return lookup.find(client.get(lookup.select(target.apply(DrainLookup.PATH))));
     }
 }

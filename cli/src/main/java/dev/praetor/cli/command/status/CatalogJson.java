@@ -61,7 +61,7 @@ final class CatalogJson {
                         Fields.flag(check, "OtherRole") || OtherRole.isReportedBy(output)),
                 output,
                 Fields.text(check, "Notes"),
-                Fields.number(check, "CreateIndex"));
+                Long.parseUnsignedLong(Fields.number(check, "CreateIndex")));
     }
 
     private static Instance fromEntry(Map<String, @Nullable Object> entry) {

@@ -3,8 +3,8 @@ package dev.praetor.cli.command.status;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.command.history.Change;
+import dev.praetor.cli.command.history.DrainLookup;
 import dev.praetor.cli.format.Fields;
-import dev.praetor.model.history.HistoryRequest;
 import dev.praetor.model.verdict.FailingCheck;
 import dev.praetor.model.verdict.HealthState;
 import java.util.HashMap;
@@ -41,13 +41,8 @@ record Explanation(String since, String before, String fix, String drainedBy) {
                     reads.start(new Target("/v1/praetor/explain/health")
                             .with("node", check.node())
                             .withIfSet("id", check.serviceId())));
-            if (check.state() == HealthState.MAINTENANCE) {
-                drains.put(
-                        check,
-                        reads.start(new Target("/v1/praetor/history")
-                                .with("kind", HistoryRequest.MAINTENANCE)
-                                .with("node", check.node())
-                                .with("name", check.service())));
+            if (check.state() == HealthState.MAINTENANCE && check.createIndex() != 0) {
+                drains.put(check, reads.start(lookup(check).select(new Target(DrainLookup.PATH))));
             }
         }
         Map<FailingCheck, Explanation> explanations = new HashMap<>();
@@ -69,17 +64,15 @@ record Explanation(String since, String before, String fix, String drainedBy) {
         return explanations;
     }
 
-    /** Matches the index, because the latest drain in history may be another one, for example after a restore. */
+    private static DrainLookup lookup(FailingCheck drain) {
+        return new DrainLookup(drain.node(), drain.id(), drain.createIndex());
+    }
+
     private static String authorOf(FailingCheck drain, Reads.Pending history) {
         try {
-            return history.get().objects().stream()
-                    .filter(record -> Fields.text(record, "ID").equals(drain.id())
-                            && Fields.number(record, "Index").equals(drain.createIndex()))
-                    .findFirst()
-                    .map(record -> new Change(record).authorName())
-                    .orElse("");
+            return lookup(drain).find(history.get()).map(Change::authorName).orElse("");
         } catch (ClientException e) {
-            // Releases before 0.9.0 reject the kind, and the list of changes reports other errors.
+            // The record may have expired, and the list of changes reports other errors.
             return "";
         }
     }
