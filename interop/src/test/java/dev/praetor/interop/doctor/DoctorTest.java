@@ -91,12 +91,9 @@ final class DoctorTest {
 
         remove(s3, "s3", doctor);
         Fix departed = doctor.finds(Problem.SERVER_NOT_REVOKED, "force-leave -prune s3");
-        for (Node each : List.of(s1, c1)) {
-            VerdictAgreementTest.awaitVerdict(each, 1, "warning", "1 server is missing");
-        }
+        VerdictAgreementTest.awaitVerdict(s1, 0, "passing", "All checks are passing");
         departed.run();
         departed.clears();
-        VerdictAgreementTest.awaitVerdict(s1, 0, "passing", "All checks are passing");
 
         s2.close();
         awaitStatus(doctor, "s2", "failed");

@@ -71,6 +71,43 @@ final class VerdictAgreementTest {
         }
     }
 
+    @Test
+    void onlyAServerThatDidNotLeaveIsMissingFromAClusterFromInit() throws Exception {
+        String common = """
+            autopilot { cleanup_dead_servers = true }
+            gossip_lan { probe_interval = "300ms", probe_timeout = "200ms" }
+            """;
+        try (Node s1 = new Node(directory, "s1", "127.0.0.1");
+                Node s2 = new Node(directory, "s2", "127.0.0.2")) {
+            s1.configure("role", common).init().start();
+            Doctor doctor = s1.doctor();
+            s2.configure("role", common + "read_replica = true")
+                    .join(s1, doctor.prepare("join-token", "create", "-server"))
+                    .start();
+            awaitReplica(s1);
+
+            leave(s2);
+            awaitRemoval(s1);
+            doctor.finds(Problem.SERVER_NOT_REVOKED, "force-leave -prune s2");
+            awaitVerdict(s1, 0, "passing", PASSING);
+
+            // Having left once does not excuse a later crash.
+            s2.start();
+            awaitReplica(s1);
+            String snapshot = directory.resolve("before.snap").toString();
+            doctor.prepare("snapshot", "save", snapshot);
+            lose(s2, s1);
+            doctor.prepare("snapshot", "restore", snapshot);
+            awaitRemoval(s1);
+            awaitVerdict(s1, 1, "warning", MISSING);
+
+            Fix removal = doctor.finds(Problem.SERVER_MISSING, "force-leave -prune s2");
+            removal.run();
+            removal.clears();
+            awaitVerdict(s1, 0, "passing", PASSING);
+        }
+    }
+
     private static void awaitReplica(Node leader) {
         eventually(() -> assertThat(leader.doctor().run("status").output())
                 .startsWith(PASSING)

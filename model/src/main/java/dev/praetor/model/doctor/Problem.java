@@ -65,9 +65,8 @@ public enum Problem {
     LONG_GC_PAUSE("gc", "warn"),
     /** The voters that do not respond. */
     VOTERS_DOWN("quorum", "warn"),
-    /** The servers. The same holds for the next one. */
+    /** The servers. */
     SERVER_MISSING("quorum", "warn"),
-    SERVER_NOT_REVOKED("certificates", "warn"),
     TOO_FEW_SERVERS("quorum", "warn"),
     VERSIONS_DIFFER("versions", "warn"),
     UPGRADE_UNFINISHED("upgrade", "warn"),
@@ -83,6 +82,8 @@ public enum Problem {
     SETTING_OVERRIDDEN("settings", "warn"),
     SETTING_NOT_RESTORED("settings", "warn"),
     SETTING_UNUSABLE("settings", "warn"),
+    /** The servers. */
+    SERVER_NOT_REVOKED("certificates", "warn"),
     /** The nodes that it waits for and that are not running. */
     CA_ROTATION_UNFINISHED("certificates", "warn"),
     CA_EXPIRING("certificates", "warn"),
@@ -163,6 +164,7 @@ public enum Problem {
         return switch (this) {
             // Hardening and unused features.
             case TOO_FEW_SERVERS,
+                    SERVER_NOT_REVOKED,
                     NO_BACKUP,
                     BACKUP_SERVER_UNREADY,
                     BACKUP_KEYS_UNLISTED,
@@ -223,7 +225,7 @@ public enum Problem {
             case HEARTBEATS_FAILING, SERVERS_UNREACHABLE -> cause == CA_EXPIRED || cause == RPC_CERTIFICATE_EXPIRED;
             case GOSSIP_ISOLATED, MIGRATION_PAUSED, VOTERS_DOWN, PEERING_FAILING, PROXY_DISCONNECTED ->
                 cause.meansNoLeader();
-            case TOO_FEW_SERVERS -> cause.meansNoLeader() || cause == SERVER_MISSING || cause == SERVER_NOT_REVOKED;
+            case TOO_FEW_SERVERS -> cause.meansNoLeader() || cause == SERVER_MISSING;
             case CONFIG_PENDING -> cause.meansNoLeader();
             case UPGRADE_UNFINISHED -> cause.meansNoLeader() || cause == VOTERS_DOWN || cause == VERSIONS_DIFFER;
             case PRIMARY_UNREACHABLE, DATACENTER_UNREACHABLE, SERVER_WITHOUT_ROUTE ->

@@ -147,7 +147,7 @@ public record Verdict(Level level, List<String> sentences) {
         return !faults.isEmpty()
                 && faults.stream().allMatch(problem -> switch (problem) {
                     case VOTERS_DOWN -> evidence.unhealthyServers() > 0;
-                    case SERVER_MISSING, SERVER_NOT_REVOKED -> evidence.missingServers() > 0;
+                    case SERVER_MISSING -> evidence.missingServers() > 0;
                     case PEERING_FAILING -> evidence.failingPeerings() > 0;
                     case CONFIG_REJECTED -> evidence.rejectingServices() > 0;
                     default -> false;

@@ -58,7 +58,11 @@ final class VerdictTest {
         Verdict missing = verdict(Level.WARNING, "1 server is missing");
         assertThat(judge("s1", 1)).isEqualTo(missing);
         assertThat(judge("s1", 1, finding(Problem.SERVER_MISSING))).isEqualTo(missing);
-        assertThat(judge("s1", 1, finding(Problem.SERVER_NOT_REVOKED))).isEqualTo(missing);
+    }
+
+    @Test
+    void passesAfterAServerHasLeft() {
+        assertThat(judge("s1", 0, finding(Problem.SERVER_NOT_REVOKED)).level()).isEqualTo(Level.PASSING);
     }
 
     @Test

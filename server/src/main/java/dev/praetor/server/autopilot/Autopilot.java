@@ -19,10 +19,12 @@ import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.leader.LeaderTask;
 import dev.praetor.server.leader.LeaderWrites;
 import dev.praetor.server.leader.SafeSteps;
+import dev.praetor.server.leader.ServerMark;
 import dev.praetor.state.catalog.CatalogReads;
-import dev.praetor.state.join.JoinTables;
 import dev.praetor.state.modules.MessageType;
 import dev.praetor.state.operator.AutopilotTable;
+import dev.praetor.state.table.Names;
+import dev.praetor.state.table.StateReader;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -234,33 +236,39 @@ public final class Autopilot implements LeaderTask, AutoCloseable {
             assess();
             if (leading) {
                 adjustVoters();
-                forgetReturnedServers();
+                removeOutdatedMarks();
             }
         }
     }
 
-    private void forgetReturnedServers() {
-        overview.servers().values().stream()
-                .map(AutopilotOverview.Server::known)
-                .filter(server -> server.status() == MemberStatus.ALIVE
-                        && LostServerMarks.contains(consensus.snapshot(), server.name()))
-                .forEach(server -> writeMark(LostServerMarks.remove(server.name())));
+    private void removeOutdatedMarks() {
+        StateReader state = consensus.snapshot();
+        for (ServerMark mark : ServerMark.values()) {
+            mark.names(state).stream()
+                    .filter(name -> isAlive(name) || !mark.appliesTo(state, name))
+                    .forEach(name -> writeMark(mark.remove(name)));
+        }
     }
 
-    /** A server that has left is not lost, and an enrolled one is remembered until it is revoked. */
-    private void rememberIfLost(KnownServer server) {
-        Node node = CatalogReads.nodeById(consensus.snapshot(), server.id());
+    private boolean isAlive(String name) {
+        return overview.servers().values().stream()
+                .map(AutopilotOverview.Server::known)
+                .anyMatch(server -> server.status() == MemberStatus.ALIVE && Names.same(server.name(), name));
+    }
+
+    private void markRemoval(KnownServer server) {
+        StateReader state = consensus.snapshot();
+        Node node = CatalogReads.nodeById(state, server.id());
         String name = node == null ? server.name() : node.node();
-        if (server.status() != MemberStatus.LEFT
-                && !name.isEmpty()
-                && JoinTables.node(consensus.snapshot(), name) == null) {
-            writeMark(LostServerMarks.add(name));
+        ServerMark mark = server.status() == MemberStatus.LEFT ? ServerMark.LEFT : ServerMark.LOST;
+        if (mark.appliesTo(state, name)) {
+            writeMark(mark.add(name));
         }
     }
 
     private void writeMark(SystemMetadataRequest request) {
         if (!paused) {
-            writes.write(term, MessageType.SYSTEM_METADATA, request, LOG, "failed to update the lost servers", _ -> {});
+            writes.write(term, MessageType.SYSTEM_METADATA, request, LOG, "failed to update a server mark", _ -> {});
         }
     }
 
@@ -321,7 +329,7 @@ public final class Autopilot implements LeaderTask, AutoCloseable {
                 .log("Attempting removal of failed server node");
         // Gossip stops reconnecting to a member that has left, so that must wait for the check too.
         Runnable markLeft = () -> {
-            rememberIfLost(server);
+            markRemoval(server);
             if (server.status() == MemberStatus.FAILED) {
                 failedServers.remove(server.name());
             }

@@ -16,8 +16,8 @@ import dev.praetor.model.request.QueryMetaCodec;
 import dev.praetor.protocol.HeartbeatMethods;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.auth.Permissions;
-import dev.praetor.server.autopilot.LostServerMarks;
 import dev.praetor.server.endpoint.Responses;
+import dev.praetor.server.leader.ServerMark;
 import dev.praetor.server.members.AllMembers;
 import dev.praetor.server.module.ModuleRegistry;
 import dev.praetor.server.module.ServerContext;
@@ -83,9 +83,9 @@ record MemberEndpoints(ServerContext context) {
         if (row != null) {
             return context.members().forceLeave(row.name(), request.prune());
         }
-        return LostServerMarks.contains(context.consensus().snapshot(), request.node())
+        return ServerMark.LOST.isSet(context.consensus().snapshot(), request.node())
                 ? context.proposals()
-                        .propose(MessageType.SYSTEM_METADATA, LostServerMarks.remove(request.node()), "")
+                        .propose(MessageType.SYSTEM_METADATA, ServerMark.LOST.remove(request.node()), "")
                         .map(_ -> true)
                 : Reply.of(false);
     }

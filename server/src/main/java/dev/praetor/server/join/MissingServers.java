@@ -5,24 +5,26 @@ import dev.praetor.gossip.MemberStatus;
 import dev.praetor.model.doctor.Observation;
 import dev.praetor.model.doctor.Problem;
 import dev.praetor.model.join.EnrolledNode;
-import dev.praetor.server.autopilot.LostServerMarks;
+import dev.praetor.server.leader.ServerMark;
 import dev.praetor.server.module.ServerContext;
 import dev.praetor.state.join.JoinTables;
 import dev.praetor.state.table.StateReader;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The servers that are no longer in the cluster, although no operator has removed them. Autopilot erases a dead server
+ * The servers that are no longer in the cluster, but still need an operator's attention. Autopilot erases a dead server
  * from Raft and the catalog, but the cluster still lacks it.
  *
- * @param enrolled those from {@code init} or {@code join} that are not revoked
- * @param marked those of a manual setup, which only {@link LostServerMarks} remember
+ * @param lost those that no operator has removed
+ * @param notRevoked those from {@code init} or {@code join} that have left, and still hold valid credentials
  */
-public record MissingServers(List<String> enrolled, List<String> marked) {
+public record MissingServers(List<String> lost, List<String> notRevoked) {
 
     /** Finds none without a leader, because this server may then be the one that is cut off. */
     public static MissingServers of(ServerContext context) {
@@ -41,33 +43,28 @@ public record MissingServers(List<String> enrolled, List<String> marked) {
                 && members.stream()
                         .noneMatch(
                                 member -> member.status() != MemberStatus.LEFT && name.equalsIgnoreCase(member.name()));
-        return new MissingServers(
-                state.table(JoinTables.NODES).rows().prefix(new byte[0]).toList().stream()
-                        .filter(EnrolledNode::server)
-                        .filter(node -> RenamedMembers.of(node, state, members).isEmpty())
-                        .map(EnrolledNode::name)
-                        .filter(isAbsent)
-                        .toList(),
-                LostServerMarks.names(state).stream().filter(isAbsent).toList());
-    }
-
-    public List<String> names() {
-        return Stream.concat(enrolled.stream(), marked.stream()).distinct().toList();
+        List<String> enrolled = state.table(JoinTables.NODES).rows().prefix(new byte[0]).toList().stream()
+                .filter(EnrolledNode::server)
+                .filter(node -> RenamedMembers.of(node, state, members).isEmpty())
+                .map(EnrolledNode::name)
+                .toList();
+        Map<Boolean, List<String>> hasLeft = Stream.concat(enrolled.stream(), ServerMark.LOST.names(state).stream())
+                .distinct()
+                .filter(isAbsent)
+                .collect(Collectors.partitioningBy(name -> ServerMark.LEFT.isSet(state, name)));
+        return new MissingServers(hasLeft.getOrDefault(false, List.of()), hasLeft.getOrDefault(true, List.of()));
     }
 
     /** Returns the findings for {@code doctor}. */
     public List<Observation> findings() {
         List<Observation> findings = new ArrayList<>();
-        if (!enrolled.isEmpty()) {
-            findings.add(Problem.SERVER_NOT_REVOKED.observed(
-                    "These servers are not in the cluster, but are not revoked: " + String.join(", ", enrolled),
-                    enrolled));
-        }
-        if (!marked.isEmpty()) {
+        if (!lost.isEmpty()) {
             findings.add(Problem.SERVER_MISSING.observed(
-                    "These servers failed, and have not returned since autopilot removed them: "
-                            + String.join(", ", marked),
-                    marked));
+                    "These servers are no longer in the cluster: " + String.join(", ", lost), lost));
+        }
+        if (!notRevoked.isEmpty()) {
+            findings.add(Problem.SERVER_NOT_REVOKED.observed(
+                    "These servers have left, but are not revoked: " + String.join(", ", notRevoked), notRevoked));
         }
         return findings;
     }

@@ -565,7 +565,14 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
             deregister(name, reason, done);
             return;
         }
-        peers.onLeave(id, () -> executor.execute(() -> deregister(name, reason, done)));
+        Runnable approved = reason.equals("left") ? () -> executor.execute(() -> markAsLeft(name)) : () -> {};
+        peers.onLeave(id, approved, () -> executor.execute(() -> deregister(name, reason, done)));
+    }
+
+    private void markAsLeft(String name) {
+        if (leading && !paused && ServerMark.LEFT.appliesTo(consensus.snapshot(), name)) {
+            write(name, MessageType.SYSTEM_METADATA, ServerMark.LEFT.add(name), () -> {});
+        }
     }
 
     private void deregister(String name, String reason, Consumer<Boolean> done) {

@@ -97,7 +97,7 @@ final class RaftPeers {
         String replaced = predecessorOf(server);
         if (!replaced.isEmpty()) {
             // If the predecessor must stay for now, the new server is needed all the more.
-            remove(replaced, () -> add(server, rejected, done));
+            remove(replaced, () -> {}, () -> add(server, rejected, done));
             return;
         }
         add(server, rejected, done);
@@ -176,30 +176,31 @@ final class RaftPeers {
      * Removes a server that left if it is still a peer, unless it has returned under another name. This server never
      * removes itself.
      *
+     * @param approved runs on any thread just before the removal, and not at all if autopilot has removed the server
      * @param attempted called on any thread after the first attempt
      */
-    void onLeave(String id, Runnable attempted) {
+    void onLeave(String id, Runnable approved, Runnable attempted) {
         if (steps.isMember(id) && isLiveServer(id)) {
             attempted.run();
             return;
         }
-        remove(id, attempted);
+        remove(id, approved, attempted);
     }
 
     /** Retries by ID, because gossip and the catalog may forget the server before it can be removed. */
-    private void remove(String id, Runnable attempted) {
-        steps.remove(id, () -> {}, removed -> {
+    private void remove(String id, Runnable approved, Runnable attempted) {
+        steps.remove(id, approved, removed -> {
             if (!removed && postponed.add(id)) {
-                retries.execute(() -> retry(id));
+                retries.execute(() -> retry(id, approved));
             }
             attempted.run();
         });
     }
 
-    private void retry(String id) {
+    private void retry(String id, Runnable approved) {
         postponed.remove(id);
         if (consensus.leadership().leading()) {
-            onLeave(id, () -> {});
+            onLeave(id, approved, () -> {});
         }
     }
 

@@ -88,14 +88,14 @@ final class StatusOutageTest {
     }
 
     @Test
-    void learnsOfALostServerFromAnEarlierReleasesDoctor() {
+    void learnsOfALostServerThroughAnEarlierAgentsDoctor() {
         agent.respond("GET /v1/praetor/doctor", """
-            [{"ID": "certificates", "Level": "warn", "Message": "not revoked: s3", "Problems": ["server-not-revoked"]},
+            [{"ID": "quorum", "Level": "warn", "Message": "lost: s3", "Problems": ["server-missing"]},
              {"ID": "backup", "Level": "warn", "Message": "No snapshots", "Problems": ["no-backup"]}]\
             """);
         CommandResult result = status();
         assertThat(result.code()).isEqualTo(1);
-        assertThat(result.out()).contains("certificates: not revoked: s3").doesNotContain("No snapshots");
+        assertThat(result.out()).contains("quorum: lost: s3").doesNotContain("No snapshots");
     }
 
     @Test

@@ -76,7 +76,7 @@ public final class PraetorModule implements ServerModule {
                         watches,
                         history,
                         probingServer,
-                        () -> MissingServers.of(context).names()));
+                        () -> MissingServers.of(context).lost()));
         registry.method(
                 PraetorMethods.EXPLAIN_LISTING,
                 new ExplainListing(watches, context.members(), context.clock(), agentless));

@@ -421,7 +421,7 @@ class JoinTest {
     }
 
     @Test
-    void serverThatLeftIsReportedUntilPruningRevokesIt() {
+    void absentServerIsReportedUntilPruningRevokesIt() {
         NodeClaim claim = claim(server.call(JoinMethods.ENROLL, request(token(true, 1), "s4")));
         join("stopped-client");
         RemoveRequest prune = new RemoveRequest("", "S4", "", false, TestServer.NO_TOKEN);
@@ -432,7 +432,7 @@ class JoinTest {
         assertThat(departedServers()).isEmpty();
 
         cluster.gossip.left("s4");
-        assertThat(departedServers()).contains("These servers are not in the cluster, but are not revoked: s4");
+        assertThat(departedServers()).contains("These servers are no longer in the cluster: s4");
         assertThat(departedServers("s4")).isEmpty();
         assertThat(second.call(JoinMethods.REMOVE, prune)).isTrue();
 
