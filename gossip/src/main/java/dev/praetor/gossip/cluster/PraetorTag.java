@@ -81,12 +81,17 @@ public final class PraetorTag {
 
     /** Whether a member runs a Praetor release before 0.8.0. */
     public static boolean isBefore080(Member member) {
-        return isSet(member) && BEFORE_080.matcher(buildOf(member)).matches();
+        return isSet(member) && isBefore080(buildOf(member));
+    }
+
+    /** Whether a build, which starts with its version, is of a release before 0.8.0. */
+    public static boolean isBefore080(String build) {
+        return BEFORE_080.matcher(build).matches();
     }
 
     /** Whether the tags are those of Praetor 0.8.0 or later. */
     public static boolean isAtLeast080(Map<String, String> tags) {
-        return !BEFORE_080.matcher(tags.getOrDefault(BUILD_TAG, "")).matches();
+        return !isBefore080(tags.getOrDefault(BUILD_TAG, ""));
     }
 
     public static boolean isSet(Member member) {

@@ -140,7 +140,12 @@ public record Advice(Situation situation) {
                 write("Start any stopped servers, finish any upgrade, and run: praetor operator raft verify. If no"
                         + " majority agrees, see"
                         + " docs/operate/maintenance/replica-check.md#when-no-majority-agrees");
-            case VERSIONS_DIFFER -> "Finish the upgrade one server at a time; check each with: praetor version";
+            case VERSIONS_DIFFER ->
+                subjects.isEmpty()
+                        ? "Finish the upgrade one server at a time; check each with: praetor version"
+                        : "This release refuses servers before 0.8.0 (" + names + "). Upgrade every server to 0.8.0"
+                                + " first; see"
+                                + " docs/operate/upgrades/upgrade.md#upgrade-from-an-older-release";
             case UPGRADE_UNFINISHED ->
                 write("Once you no longer need to downgrade the servers, run: praetor operator finish-upgrade");
             case GOSSIP_ISOLATED ->

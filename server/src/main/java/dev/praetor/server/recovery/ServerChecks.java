@@ -1,5 +1,6 @@
 package dev.praetor.server.recovery;
 
+import dev.praetor.gossip.cluster.PraetorTag;
 import dev.praetor.model.backup.BackupReadiness;
 import dev.praetor.model.backup.BackupReport;
 import dev.praetor.model.backup.BackupStatus;
@@ -184,7 +185,12 @@ record ServerChecks(
         String list = nodes.entrySet().stream()
                 .map(version -> version.getKey() + " on " + String.join(", ", version.getValue()))
                 .collect(Collectors.joining("; "));
-        return Problem.VERSIONS_DIFFER.observed("The servers run different versions: " + list);
+        List<String> refused = survey.statuses().stream()
+                .filter(status -> PraetorTag.isBefore080(status.version()))
+                .map(ServerStatus::node)
+                .sorted()
+                .toList();
+        return Problem.VERSIONS_DIFFER.observed("The servers run different versions: " + list, refused);
     }
 
     /** A server read its clock at some time during the request, so only the skew beyond that time is certain. */

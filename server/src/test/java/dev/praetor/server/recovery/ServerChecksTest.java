@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ServerChecksTest {
@@ -133,6 +134,22 @@ class ServerChecksTest {
         assertThat(List.of(level("clock"), level("versions"), level("disk"))).containsOnly("ok");
         report("1.1", -1_000, 5, 4);
         assertThat(List.of(level("clock"), level("versions"), level("disk"))).containsExactly("warn", "warn", "fail");
+    }
+
+    /** Upgrading the next server instead would cost the old ones their quorum. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        0.7.0 (commit dc5ffad) | This release refuses servers before 0.8.0 (b). Upgrade every server to 0.8.0 first
+        0.8.0 (commit 107be3b) | Finish the upgrade one server at a time
+        """)
+    void doesNotAdviseContinuingAnUpgradeThatSkipsARelease(String version, String fix) {
+        report(version, 0, 0, 50);
+
+        assertThat(new Advice(new Situation(Set.of(Situation.Fact.SERVER), Set.of()))
+                        .findings(observe(POSITION, false)))
+                .filteredOn(finding -> finding.id().equals("versions"))
+                .singleElement()
+                .satisfies(finding -> assertThat(finding.fix()).startsWith(fix));
     }
 
     @Test
