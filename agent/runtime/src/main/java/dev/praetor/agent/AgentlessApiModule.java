@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Decides whether a server sends agent API requests to the leader. It does so if {@code agentless.agent_api} is on, in
- * the cluster's settings or on the leader, which gossips it for the followers that lag or run an earlier release.
+ * the cluster's settings or on the leader, which gossips it for the followers that lag.
  *
  * <p>A starting server knows neither, and a registration that became local by mistake would stay local. Until it finds
  * the leader, it therefore relies on a file with the last value that it saw. A server from {@code init} or {@code join}

@@ -9,9 +9,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules with which releases up to 0.7 validate discovery chains. They decide log entries until the first use of the
- * feature {@code chain-rules}, so their verdicts must never change. Each override is one difference from compilation.
- * This class and {@link FailoverVisits} can go once an upgrade requires that feature.
+ * The rules with which releases up to 0.7 validate discovery chains. They decide log entries until the log has stored the
+ * name {@code chain-rules}, so their verdicts must never change. Each override is one difference from compilation.
  */
 public final class LegacyChainGraph extends ChainGraph {
 

@@ -6,7 +6,7 @@ import dev.praetor.model.wire.Key;
 /**
  * A result for the order with this ID, after thresholds.
  *
- * @param inconclusive whether the server could not or would not send the probe; version 0.4.0 never sets it
+ * @param inconclusive whether the server could not or would not send the probe
  */
 @GoStruct("ProbeReport")
 public record ProbeReport(@Key("ID") long id, String status, String output, boolean inconclusive) {}

@@ -12,8 +12,8 @@ import java.util.List;
  * @param damage the reason for the repair
  * @param setAside the directories that hold files from before a repair
  * @param snapshotError why its last Raft snapshot failed; empty if it succeeded
- * @param slow whether its disk is too slow for an election; false before 0.7.0
- * @param commitStuck whether it leads and cannot commit its entries; false before 0.7.0
+ * @param slow whether its disk is too slow for an election
+ * @param commitStuck whether it leads and cannot commit its entries
  */
 @GoStruct("StorageReport")
 public record StorageReport(

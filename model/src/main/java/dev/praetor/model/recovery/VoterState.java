@@ -7,9 +7,7 @@ import org.jspecify.annotations.Nullable;
  * What a server can contribute to a {@link Quorum}. This is the only definition of a working voter. Pure.
  *
  * <p>Heartbeats and gossip cannot tell, because a server with a hung disk or in a repair still takes part in both. So
- * each server reports on itself. Releases before 0.7.0 do not report completed slow writes, and releases before 0.6.0
- * report nothing about their disks. They count as working unless they report a fault, so that an upgrade suspends no
- * automatic step.
+ * each server reports on itself.
  */
 public enum VoterState {
     /** Stores entries, and votes within the election timeout. An automatic step relies only on such servers. */

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 
-/** Fetches a server's features from its RPC port.  Thread-safe. */
+/** Fetches a server's features from its RPC port. Thread-safe. */
 public final class RpcFeatureSource implements FeatureSource {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(1);

@@ -113,7 +113,7 @@ public final class VersionGate extends ForwardingConsensus {
         if (complete) {
             return applyIfAllowed(command, expectedTerm);
         }
-        // As with any proposal, canceling the reply does not withdraw the command.
+        // Later commands can overtake this one. As with any proposal, canceling the reply does not withdraw it.
         PendingReply<Submission> reply = new PendingReply<>();
         complete().whenDone(outcome -> {
             if (outcome instanceof Outcome.Failure<Void>) {

@@ -9,7 +9,6 @@ import dev.praetor.model.history.EvictedKey;
 import dev.praetor.model.history.JournalCopy;
 import dev.praetor.model.history.JournalCopyRequest;
 import dev.praetor.protocol.RpcException;
-import dev.praetor.protocol.UnsupportedMethods;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -187,7 +186,7 @@ public final class JournalCopier {
                             .addKeyValue("peer", ids.get(peer))
                             .addKeyValue("error", cause.getMessage())
                             .log("failed to copy history");
-                    anyPeerFailed |= !UnsupportedMethods.isCause(cause);
+                    anyPeerFailed = true;
                     peer++;
                 }
             }

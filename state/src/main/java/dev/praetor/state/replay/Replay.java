@@ -73,7 +73,7 @@ public final class Replay {
         }
     }
 
-    /** Kept records are exempt, because they include the first use of a feature, which may follow the restore. */
+    /** Kept records are exempt, because they include the names of the cluster version, which may follow the restore. */
     private static boolean isUnchanged(Schema schema, StateReader state, long floor) {
         return schema.descriptors().stream()
                 .filter(descriptor -> !descriptor.survivesRestore() && descriptor.table() != KeptTables.KEPT)

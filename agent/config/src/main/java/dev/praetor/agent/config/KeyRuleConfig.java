@@ -50,7 +50,6 @@ public final class KeyRuleConfig {
         }
     }
 
-    /** A 0.6 server ignores {@code formats}, and would drop all rules if that left one of them without an effect. */
     private static void checkFormats(String described, Settings rule) throws ConfigException {
         Object formats = rule.find(ServerKeys.RULE_FORMATS);
         if (formats == null) {

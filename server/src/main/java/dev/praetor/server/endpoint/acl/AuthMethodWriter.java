@@ -15,7 +15,6 @@ import dev.praetor.server.auth.method.MethodException;
 import dev.praetor.server.auth.method.TokenNameFormat;
 import dev.praetor.server.endpoint.Responses;
 import dev.praetor.state.acl.AclTables;
-import dev.praetor.state.command.Command;
 import dev.praetor.state.modules.MessageType;
 import java.time.Duration;
 import java.util.List;
@@ -88,10 +87,10 @@ final class AuthMethodWriter {
     }
 
     private static Reply<RpcResponse<ACLAuthMethod>> write(AclTools tools, ACLAuthMethod method) {
-        Command command =
-                new Command(MessageType.ACL_AUTH_METHOD_SET, new ACLAuthMethodBatchSetRequest(List.of(method)));
-        return tools.proposals()
-                .propose(command, "Failed to apply auth method upsert request: ")
+        return tools.propose(
+                        MessageType.ACL_AUTH_METHOD_SET,
+                        new ACLAuthMethodBatchSetRequest(List.of(method)),
+                        "auth method upsert")
                 .map(_ -> Responses.unshared(tools.readBack(AclTables.AUTH_METHODS, method.name())));
     }
 

@@ -66,17 +66,17 @@ public record CandidateWrites(Proposals proposals, Clock clock) {
         if (conflict != null) {
             throw conflict(conflict);
         }
-        Command start = recorded
-                ? new Command(
-                        CandidateStateModule.START,
-                        new StoredCandidate(row.candidate(), row.entries(), row.deadline(), true))
-                : new Command(CandidateStateModule.START, row);
-        return proposals.dryRun(write).then(_ -> proposals.propose(start, "")).map(applied -> {
-            if (applied.result() instanceof String lateConflict) {
-                throw conflict(lateConflict);
-            }
-            return response(require(request.id()), permissions);
-        });
+        StoredCandidate start =
+                recorded ? new StoredCandidate(row.candidate(), row.entries(), row.deadline(), true) : row;
+        return proposals
+                .dryRun(write)
+                .then(_ -> proposals.propose(CandidateStateModule.START, start, ""))
+                .map(applied -> {
+                    if (applied.result() instanceof String lateConflict) {
+                        throw conflict(lateConflict);
+                    }
+                    return response(require(request.id()), permissions);
+                });
     }
 
     /** Fails unless a sync's transaction is the one that the canaries are trying. */

@@ -16,7 +16,6 @@ import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.endpoint.Responses;
-import dev.praetor.state.command.Command;
 import dev.praetor.state.mesh.VirtualIpStateModule;
 import dev.praetor.state.mesh.VirtualIps;
 import java.net.InetAddress;
@@ -63,9 +62,8 @@ record AssignManualVirtualIps(Proposals proposals)
 
     /** This request may be the first use of the mesh, for a service that has only a config entry. */
     private Reply<?> enabled() {
-        Command enable = VirtualIpActivation.ENABLE;
         return VirtualIps.isComplete(proposals.state())
                 ? Reply.done()
-                : proposals.propose(enable.type(), enable.request(), "");
+                : proposals.propose(VirtualIpActivation.ENABLE, "");
     }
 }
