@@ -19,7 +19,8 @@ server:
   resources:
     requests: {cpu: 500m, memory: 1Gi}
     limits: {cpu: null, memory: 1Gi}
-  # Applies if you set server.snapshotAgent.enabled.
+  # Applies if you set server.snapshotAgent.enabled. That sidecar also needs a destination, or it saves nothing.
+  # See docs/operate/setup/kubernetes.md#backups.
   snapshotAgent:
     resources:
       requests: {cpu: 50m, memory: 256Mi}
