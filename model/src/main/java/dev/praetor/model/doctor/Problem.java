@@ -224,9 +224,8 @@ public enum Problem {
             case QUORUM_LOST, RECOVERY_BLOCKED, NO_LEADER ->
                 cause == CA_EXPIRED || cause == RPC_CERTIFICATE_EXPIRED || cause == HISTORIES_CONFLICT;
             case HEARTBEATS_FAILING, SERVERS_UNREACHABLE -> cause == CA_EXPIRED || cause == RPC_CERTIFICATE_EXPIRED;
-            case GOSSIP_ISOLATED, MIGRATION_PAUSED, VOTERS_DOWN, PEERING_FAILING, PROXY_DISCONNECTED ->
+            case GOSSIP_ISOLATED, MIGRATION_PAUSED, VOTERS_DOWN, TOO_FEW_SERVERS, PEERING_FAILING, PROXY_DISCONNECTED ->
                 cause.meansNoLeader();
-            case TOO_FEW_SERVERS -> cause.meansNoLeader() || cause == SERVER_MISSING;
             case CONFIG_PENDING -> cause.meansNoLeader();
             case UPGRADE_UNFINISHED -> cause.meansNoLeader() || cause == VOTERS_DOWN || cause == VERSIONS_DIFFER;
             case PRIMARY_UNREACHABLE, DATACENTER_UNREACHABLE, SERVER_WITHOUT_ROUTE ->

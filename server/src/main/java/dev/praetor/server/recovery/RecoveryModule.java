@@ -331,7 +331,12 @@ public final class RecoveryModule implements ServerModule {
         }
         MigrationCheck.of(context.consensus().snapshot(), context.pools().lan().members())
                 .ifPresent(findings::add);
-        findings.addAll(MissingServers.of(context).findings());
+        MissingServers missing = MissingServers.of(context);
+        if (!missing.lost().isEmpty()) {
+            // Agents before 0.9.0 would show this consequence instead of its cause, which they do not know.
+            findings.removeIf(finding -> finding.problem() == Problem.TOO_FEW_SERVERS);
+        }
+        findings.addAll(missing.findings());
         if (!context.consensus().leadership().leaderId().isEmpty() && isUpgradeUnfinished(context)) {
             findings.add(Problem.UPGRADE_UNFINISHED.observed(
                     missingUntilFinished(context.versionGate().version())));
