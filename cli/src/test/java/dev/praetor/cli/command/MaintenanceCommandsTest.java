@@ -132,6 +132,14 @@ class MaintenanceCommandsTest {
     }
 
     @Test
+    void historyShortensALongReason() {
+        run("maint", "-enable", "-reason=" + "x".repeat(5000));
+        run("maint", "-disable");
+
+        assertThat(run("history", "-kind=maintenance").out()).contains(": \"" + "x".repeat(1024) + "...\"\n");
+    }
+
+    @Test
     void mistakenRemoteTargetDrainsNothing() {
         assertThat(run("maint", "-enable", "-node=").error()).isEqualTo("-node must not be empty\n");
         assertThat(run("maint", "-enable", "-node=n1", "-service=").error()).isEqualTo("-service must not be empty\n");

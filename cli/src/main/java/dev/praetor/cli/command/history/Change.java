@@ -2,6 +2,7 @@ package dev.praetor.cli.command.history;
 
 import dev.praetor.base.go.GoBase64;
 import dev.praetor.base.go.GoQuote;
+import dev.praetor.base.text.Excerpt;
 import dev.praetor.cli.format.Fields;
 import dev.praetor.cli.format.IndentedJson;
 import dev.praetor.cli.format.LineDiff;
@@ -48,9 +49,9 @@ public record Change(Map<String, @Nullable Object> fields) {
         return isMaintenance() && text("Op").equals("create");
     }
 
-    /** Returns the reason for a drain, or an empty string. */
+    /** Returns the reason for a drain, or an empty string. It is shortened, because agents accept any length. */
     public String reason() {
-        return isDrain() ? MaintenanceChecks.reasonIn(Fields.text(object("After"), "Notes")) : "";
+        return isDrain() ? Excerpt.of(MaintenanceChecks.reasonIn(Fields.text(object("After"), "Notes"))) : "";
     }
 
     /** Returns the description of the author's token, or else its accessor ID. Empty if there was no token. */
