@@ -1,5 +1,6 @@
 package dev.praetor.model.doctor;
 
+import dev.praetor.base.Lists;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -9,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Turns the findings of a server and an agent into the report: one entry per check, causes first. Pure. */
 public final class Diagnosis {
@@ -50,20 +52,22 @@ public final class Diagnosis {
 
     private static Finding combine(List<Finding> ofOneCheck) {
         Finding worst = ofOneCheck.getFirst();
-        // Another release's findings have no known problem, and may repeat the agent's in other words.
-        if (worst.knownProblems().isEmpty()) {
+        // The findings of early releases name no problem, and may repeat the agent's in other words.
+        if (Lists.orEmpty(worst.problems()).isEmpty()) {
             return worst;
         }
-        Set<Problem> seen = new HashSet<>();
+        Set<String> seen = new HashSet<>();
         List<Finding> distinct = ofOneCheck.stream()
-                .filter(finding -> seen.addAll(finding.knownProblems()))
+                .filter(finding -> seen.addAll(Lists.orEmpty(finding.problems())))
                 .toList();
+        // A later release's problems come last. Dropping them could make a fault look advisory.
+        Stream<String> known = Stream.of(Problem.values()).map(Problem::code).filter(seen::contains);
         return new Finding(
                 worst.id(),
                 worst.level(),
                 join(distinct, Finding::message),
                 join(distinct, Finding::fix),
-                seen.stream().sorted().map(Problem::code).toList());
+                Stream.concat(known, seen.stream().sorted()).distinct().toList());
     }
 
     private static String join(List<Finding> findings, Function<Finding, String> text) {

@@ -87,6 +87,20 @@ class DiagnosisTest {
     }
 
     @Test
+    void aLaterReleasesProblemIsNotHiddenBehindAnAdvisoryOne() {
+        String advisory = Problem.TOO_FEW_SERVERS.code();
+        Finding known = new Finding("quorum", "warn", "two voters", "add one", List.of(advisory));
+        Finding later = new Finding("quorum", "warn", "a zone is down", "restore it", List.of("zone-down"));
+
+        Finding combined = Diagnosis.of(List.of(later, known)).getFirst();
+
+        assertThat(known.isFault()).isFalse();
+        assertThat(combined.isFault()).isTrue();
+        assertThat(combined.message()).isEqualTo("two voters. a zone is down");
+        assertThat(combined.problems()).containsExactly(advisory, "zone-down");
+    }
+
+    @Test
     void noSituationGetsAdviceThatFailsOrErasesData() {
         List<String> wrong = new ArrayList<>();
         for (Set<Fact> facts : allCombinationsOfFacts()) {
