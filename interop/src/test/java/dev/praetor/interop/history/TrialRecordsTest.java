@@ -33,7 +33,7 @@ final class TrialRecordsTest {
     @BeforeAll
     static void failATrial(@TempDir Path directory) {
         agent = TestAgent.durable(directory, List.of(ACL));
-        await().until(() -> agent.log().contains("trial-history"));
+        await().until(() -> agent.get("/v1/acl/token/self?token=root").statusCode() == 200);
         put("kv/shop/db", "old");
         put("catalog/register", "{'Node': 'app', 'Address': '127.0.0.1', 'Service': {'Service': 'edge'}}");
         beforeTrial = agent.get("/v1/praetor/history")
