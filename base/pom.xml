@@ -87,6 +87,7 @@
             <phase>package</phase>
             <configuration>
               <includes>
+                <include>**/DebugLog.class</include>
                 <include>**/EphemeralCa.class</include>
                 <include>**/ManualClock.class</include>
                 <include>**/ManualMetrics.class</include>
