@@ -114,14 +114,26 @@ class RemoteMembersTest {
     }
 
     @Test
-    void callsNoServerUnlessOneStoresAgentsWithoutGossip() {
-        forceLeave(Map.of(), "other");
-        assertThat(results).containsExactly(false);
+    void callsNoServerForAGossipingClientUnlessOneStoresAgentsWithoutGossip() {
+        forceLeave(Map.of(), "self");
+        assertThat(results).containsExactly(true);
         assertThat(sent).isEmpty();
 
         forceLeave(Map.of(StoredAgentsTag.TAG, StoredAgentsTag.VALUE), "other");
         sent.remove().reply().succeed(new RpcResponse<>(true, Encodings.NONE));
-        assertThat(results).containsExactly(false, true);
+        assertThat(results).containsExactly(true, true);
+    }
+
+    @Test
+    void asksTheServersAboutAnUnknownNameBecauseItMayBeALostServer() {
+        for (boolean isLostServer : List.of(true, false)) {
+            forceLeave(Map.of(), "other");
+            sent.remove().reply().succeed(new RpcResponse<>(isLostServer, Encodings.NONE));
+        }
+        forceLeave(Map.of(), "other");
+        sent.remove().reply().fail(new RpcException(ErrorCode.UNKNOWN_METHOD, "rpc: can't find service"));
+
+        assertThat(results).containsExactly(true, false, false);
     }
 
     @Test
