@@ -319,7 +319,8 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
             String error = errors.remove(key);
             if (error == null) {
                 failures.remove(key);
-            } else {
+            } else if (consensus.leadership().leading()) {
+                // Otherwise the server is stopping or has lost its leadership, which is no fault of this member.
                 failures.failed(key, Subject.node(name), error);
             }
             boolean rerun = Boolean.TRUE.equals(inProgress.remove(key));
