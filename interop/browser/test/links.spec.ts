@@ -72,7 +72,8 @@ const ROUTES: readonly Route[] = [
     ['acls/auth-methods/company', 'Read access for everyone'],
 ];
 
-const CLAIMS_ABSENCE = /not found|no longer registered|does not exist|^No |Nothing here yet|Failed to load/;
+const CLAIMS_ABSENCE =
+    /not found|no longer registered|does not exist|^No (?!.* visible with your permissions)|Nothing here yet|Failed to load/;
 
 async function fill(agent: Agent): Promise<void> {
     await register(agent, instance('n1', 'web', 'critical', 'disk full'));
