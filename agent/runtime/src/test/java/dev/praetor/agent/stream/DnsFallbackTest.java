@@ -390,8 +390,7 @@ final class DnsFallbackTest {
                 found -> found.nodes().getFirst().node().address());
     }
 
-    @Test
-    void aWriteOutdatesTheResultOfALookupThatItOvertook() {
+    private void createCopyWithoutInstances() {
         responses.put(HealthMethods.SERVICE_NODES, new IndexedCheckServiceNodes(List.of(), meta()));
         ServiceSpecificRequest tagged = new ServiceSpecificRequestBuilder()
                 .serviceName("web")
@@ -401,6 +400,11 @@ final class DnsFallbackTest {
                 .build();
         within(0, HealthMethods.SERVICE_NODES, tagged, _ -> "");
         responses.clear();
+    }
+
+    @Test
+    void aWriteOutdatesTheResultOfALookupThatItOvertook() {
+        createCopyWithoutInstances();
         readTime = Duration.ofMillis(100);
         assertThat(resolve("web", 0)).isEqualTo("waiting");
         readTime = Duration.ZERO;
@@ -414,15 +418,7 @@ final class DnsFallbackTest {
     @ParameterizedTest
     @CsvSource({"lookup, check", "lookup, write", "view, check", "view, write"})
     void aCopyDependsOnTheNodeOfAnInstanceThatArrivesLater(String arrival, String source) {
-        responses.put(HealthMethods.SERVICE_NODES, new IndexedCheckServiceNodes(List.of(), meta()));
-        ServiceSpecificRequest tagged = new ServiceSpecificRequestBuilder()
-                .serviceName("web")
-                .tagFilter(true)
-                .serviceTag("none")
-                .options(options)
-                .build();
-        within(0, HealthMethods.SERVICE_NODES, tagged, _ -> "");
-        responses.clear();
+        createCopyWithoutInstances();
         if (arrival.equals("lookup")) {
             assertThat(resolve("web", 0)).isEqualTo("10.0.0.1");
         } else {
