@@ -30,6 +30,12 @@ public record Endpoints(
 
     private static final int MAX_WEIGHT = 128;
 
+    /**
+     * Envoy multiplies a cluster's share of healthy endpoints by this percentage, and sends what is missing from 100% to
+     * the next failover target. With its default of 140, one drained instance of two would divert 30% of the traffic.
+     */
+    private static final int FAILOVER_OVERPROVISIONING = 100_000;
+
     public static Endpoints direct(String name, Input<List<Instance>> instances, String callerDatacenter) {
         return new Endpoints(name, instances, false, null, callerDatacenter);
     }
@@ -53,7 +59,11 @@ public record Endpoints(
                 endpoints.add(endpoint(address, healthy, instance.weight()));
             }
         }
-        return Resource.of(this, Message.of("endpoints", List.of(Message.of("lb_endpoints", endpoints))));
+        Message assignment = Message.of("endpoints", List.of(Message.of("lb_endpoints", endpoints)));
+        if (Names.isFailoverCluster(name)) {
+            assignment = assignment.with("policy.overprovisioning_factor", FAILOVER_OVERPROVISIONING);
+        }
+        return Resource.of(this, assignment);
     }
 
     public static Message endpoint(ServiceAddress address, boolean healthy, int weight) {

@@ -9,6 +9,8 @@ import dev.praetor.model.connect.SpiffeId;
 /** The names of outbound resources. They appear in Envoy's metrics, so they are the same as Consul's. */
 public final class Names {
 
+    private static final String FAILOVER_PREFIX = "failover-target~";
+
     private Names() {}
 
     /** Returns an upstream's ID, which names its listener and routes. */
@@ -32,7 +34,11 @@ public final class Names {
     }
 
     static String failoverCluster(int position, String aggregateCluster) {
-        return "failover-target~" + position + "~" + aggregateCluster;
+        return FAILOVER_PREFIX + position + "~" + aggregateCluster;
+    }
+
+    static boolean isFailoverCluster(String name) {
+        return name.startsWith(FAILOVER_PREFIX);
     }
 
     static String queryCluster(Input.QueryInstances query, String trustDomain) {

@@ -355,6 +355,22 @@ class OutboundTest {
     }
 
     @Test
+    void aFailoverTargetKeepsAllTrafficWhileOneInstanceInAThousandIsHealthy() {
+        ProxyResources web = new ProxyResources(
+                scenario(
+                        "{'config': {'Kind': 'service-resolver', 'Name': 'db', 'Failover': {'*': {'Targets':"
+                                + " [{'Service': 'standby'}, {'Service': 'archive'}]}}}}",
+                        proxy("web", "web", "'Upstreams': [" + DB + "," + API + "]")),
+                "web");
+
+        for (String target : List.of("failover-target~0~db", "failover-target~1~db")) {
+            assertThat(web.tree(ENDPOINTS, target).get("policy.overprovisioning_factor"))
+                    .isEqualTo(100 * 1000L);
+        }
+        assertThat(web.tree(ENDPOINTS, "api").get("policy")).isNull();
+    }
+
+    @Test
     void aSubsetIncludesTerminatingGatewaysButNotOtherSidecars() {
         Scenario scenario = scenario(
                 "{'config': {'Kind': 'terminating-gateway', 'Name': 'gw', 'Services': [{'Name': 'db'}]}}",
