@@ -25,7 +25,9 @@ public record DefinitionWarnings(List<RejectedEntry> skipped, List<String> messa
                 .filter(check -> check.effectiveId().isEmpty())
                 .map(check -> "A check of the service " + GoQuote.quote(check.serviceId())
                         + " has no id or name, so it gets a generated one. Set its id.");
+        Stream<String> ofIds = SharedCheckIds.inFiles(services, checks).stream();
         return new DefinitionWarnings(
-                skipped, Stream.concat(ofServices, ofChecks).toList());
+                skipped,
+                Stream.concat(Stream.concat(ofServices, ofChecks), ofIds).toList());
     }
 }

@@ -15,8 +15,10 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -158,14 +160,16 @@ public final class FileStore implements DefinitionStore, AutoCloseable {
         List<LocalService> loadedServices = new ArrayList<>();
         read(services, PersistedServiceCodec.INSTANCE, "service", file -> loadedServices.add(file.toLocal()));
         List<LocalCheck> loadedChecks = new ArrayList<>();
-        read(checks, PersistedCheckCodec.INSTANCE, "check", file -> loadedChecks.add(file.toLocal()));
+        Set<String> damagedChecks =
+                read(checks, PersistedCheckCodec.INSTANCE, "check", file -> loadedChecks.add(file.toLocal()));
         List<CheckState> loadedStates = new ArrayList<>();
         read(states, CheckStateCodec.INSTANCE, "check state", loadedStates::add);
         List<SentTags> loadedTags = new ArrayList<>();
         read(sentTags, SentTagsCodec.INSTANCE, "service tags", loadedTags::add);
         Map<String, Long> registered = new HashMap<>();
         loadedServices.forEach(service -> registered.put(service.id(), writtenMillis(service.id())));
-        return new StoredDefinitions(loadedServices, loadedChecks, loadedStates, loadedTags, registered, loadPorts());
+        return new StoredDefinitions(
+                loadedServices, loadedChecks, loadedStates, loadedTags, registered, loadPorts(), damagedChecks);
     }
 
     private AssignedPorts loadPorts() {
@@ -187,22 +191,25 @@ public final class FileStore implements DefinitionStore, AutoCloseable {
         return services.resolve(PrivateFiles.nameOf(serviceId)).toFile().lastModified();
     }
 
-    private <T> void read(Path directory, Codec<T> codec, String kind, Consumer<T> consumer) {
+    /** Returns the names of the files that were skipped. */
+    private <T> Set<String> read(Path directory, Codec<T> codec, String kind, Consumer<T> consumer) {
+        Set<String> skipped = new HashSet<>();
         if (!Files.isDirectory(directory)) {
-            return;
+            return skipped;
         }
         try (Stream<Path> files = Files.list(directory)) {
             for (Path file : files.sorted().toList()) {
                 if (PrivateFiles.isTemporary(file)) {
                     // A leftover that cannot be deleted does no harm.
                     boolean _ = file.toFile().delete();
-                } else if (Files.isRegularFile(file)) {
-                    readOne(file, codec, kind, consumer);
+                } else if (Files.isRegularFile(file) && !readOne(file, codec, kind, consumer)) {
+                    skipped.add(String.valueOf(file.getFileName()));
                 }
             }
         } catch (IOException cause) {
             reportUnreadable(directory, cause);
         }
+        return skipped;
     }
 
     /**
@@ -222,9 +229,10 @@ public final class FileStore implements DefinitionStore, AutoCloseable {
                 .log("skipping an unreadable file");
     }
 
-    private <T> void readOne(Path file, Codec<T> codec, String kind, Consumer<T> consumer) {
+    private <T> boolean readOne(Path file, Codec<T> codec, String kind, Consumer<T> consumer) {
         try {
             consumer.accept(JsonReader.decode(Files.readAllBytes(file), codec, JsonMode.LENIENT));
+            return true;
         } catch (IOException cause) {
             reportUnreadable(file, cause);
         } catch (JsonException cause) {
@@ -236,6 +244,7 @@ public final class FileStore implements DefinitionStore, AutoCloseable {
                                     + " check again",
                             kind);
         }
+        return false;
     }
 
     /** Finishes pending writes, tries the overdue ones once more, and stops the writer thread. */

@@ -22,6 +22,8 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Registers and deregisters services and checks. This is the only class that updates the local state, running checks,
@@ -37,6 +39,8 @@ import org.jspecify.annotations.Nullable;
  * mode take effect anyway, because a machine with a bad disk is the one that must be drained.
  */
 public final class Registrar {
+
+    private static final Logger log = LoggerFactory.getLogger("agent");
 
     private final NodeIdentity node;
     private final LocalState state;
@@ -243,7 +247,7 @@ public final class Registrar {
         }
         stored.registeredMillis().forEach(times::restored);
         for (LocalCheck check : loaded.checks().values()) {
-            if (check.isMaintenance()) {
+            if (check.isMaintenance() || restoration.isPlaceholder(check)) {
                 continue;
             }
             CheckState resumed = restoration.stateOf(check);
@@ -259,11 +263,13 @@ public final class Registrar {
     /** Makes a change that is undone unless it can be saved. The outcome does not depend on the caller staying. */
     @GuardedBy("this")
     private Reply<Done> register(UnaryOperator<LocalSnapshot> edit) {
+        LocalSnapshot before = state.snapshot();
         DefinitionChange change = apply((snapshot, unsaved) -> {
             DefinitionChange made = DefinitionChange.of(snapshot, edit.apply(snapshot));
             unsaved.add(snapshot, made.ids());
             return made;
         });
+        SharedCheckIds.inChange(before, change).forEach(warning -> log.warn("{}", warning));
         PendingReply<Done> settled = new PendingReply<>();
         store.write(change.puts(change.after())).whenDone(written -> {
             Reply<Done> cleanup = written instanceof Outcome.Success<Done> ? keep(change) : undo();

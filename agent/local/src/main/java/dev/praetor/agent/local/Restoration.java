@@ -5,16 +5,19 @@ import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.heartbeat.RestartNotice;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Restores persisted definitions at startup (semantics.md 5.4 and 5.12). The configuration is applied to the persisted
  * {@link #services} as in a reload, and {@link #withChecks} then completes the state. A configured check replaces a
  * persisted one with the same ID, and checks of missing services are dropped. A check resumes from its saved result, and
- * a TTL check also from an update that is still valid. Other persisted checks start critical. Not thread-safe.
+ * a TTL check also from an update that is still valid. Other persisted checks start critical, and
+ * {@linkplain DamagedChecks damaged} ones stay so. Not thread-safe.
  */
 final class Restoration {
 
@@ -26,6 +29,7 @@ final class Restoration {
     private final Map<String, CheckState> valid = new HashMap<>();
 
     private final List<StoreChange> outdated = new ArrayList<>();
+    private final Set<String> placeholders = new HashSet<>();
 
     Restoration(
             String node,
@@ -75,6 +79,10 @@ final class Restoration {
                 next = next.with(withPort(withInitialStatus(check).onNode(node)));
             }
         }
+        for (LocalCheck check : DamagedChecks.placeholders(node, next, stored.damagedChecks())) {
+            placeholders.add(check.id());
+            next = next.with(check);
+        }
         for (CheckState state : stored.states()) {
             if (next.check(state.checkId()) == null) {
                 // Its definition was removed while the agent was down.
@@ -82,6 +90,11 @@ final class Restoration {
             }
         }
         return next;
+    }
+
+    /** Returns whether a check stands in for a damaged one, and so has nothing to run. */
+    boolean isPlaceholder(LocalCheck check) {
+        return placeholders.contains(check.id());
     }
 
     private LocalCheck withPort(LocalCheck check) {

@@ -2,11 +2,13 @@ package dev.praetor.agent.local;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The contents of a {@link DefinitionStore}.
  *
  * @param registeredMillis the wall clock time of each service's last registration, where known
+ * @param damagedChecks the names of the check files that could not be decoded
  */
 public record StoredDefinitions(
         List<LocalService> services,
@@ -14,7 +16,8 @@ public record StoredDefinitions(
         List<CheckState> states,
         List<SentTags> sentTags,
         Map<String, Long> registeredMillis,
-        AssignedPorts ports) {
+        AssignedPorts ports,
+        Set<String> damagedChecks) {
 
     public StoredDefinitions {
         services = List.copyOf(services);
@@ -22,14 +25,15 @@ public record StoredDefinitions(
         states = List.copyOf(states);
         sentTags = List.copyOf(sentTags);
         registeredMillis = Map.copyOf(registeredMillis);
+        damagedChecks = Set.copyOf(damagedChecks);
     }
 
     public StoredDefinitions(
             List<LocalService> services, List<LocalCheck> checks, List<CheckState> states, List<SentTags> sentTags) {
-        this(services, checks, states, sentTags, Map.of(), AssignedPorts.NONE);
+        this(services, checks, states, sentTags, Map.of(), AssignedPorts.NONE, Set.of());
     }
 
     public StoredDefinitions withPorts(AssignedPorts others) {
-        return new StoredDefinitions(services, checks, states, sentTags, registeredMillis, others);
+        return new StoredDefinitions(services, checks, states, sentTags, registeredMillis, others, damagedChecks);
     }
 }

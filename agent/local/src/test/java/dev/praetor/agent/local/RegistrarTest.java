@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -214,7 +215,8 @@ class RegistrarTest {
                         List.of(),
                         List.of(),
                         Map.of("kept", anHourAgo),
-                        AssignedPorts.NONE),
+                        AssignedPorts.NONE,
+                        Set.of()),
                 List.of(),
                 List.of(),
                 List.of(),

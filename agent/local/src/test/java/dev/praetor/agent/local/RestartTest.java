@@ -24,18 +24,20 @@ class RestartTest {
 
     private FileStore store;
     private LocalState state;
+    private FakeRunners runners;
     private Registrar registrar;
 
     private void restart(List<ServiceDefinition> services, CheckDefinition... checks) {
         stop();
         store = new FileStore(directory);
         state = new LocalState();
+        runners = new FakeRunners();
         state.listen(new ExposedPorts(state, SidecarSettings.DEFAULTS.exposePorts()));
         state.listen(new PortRecorder(state, store, SidecarSettings.DEFAULTS.sidecarPorts()));
         registrar = new Registrar(
                 new NodeIdentity("id", "n", "dc1", "127.0.0.1", Map.of(), Map.of(), null),
                 state,
-                new FakeRunners(),
+                runners,
                 store,
                 () -> Reply.of(Done.DONE),
                 SidecarSettings.DEFAULTS,
@@ -109,6 +111,58 @@ class RestartTest {
         LocalCheck reloaded = state.snapshot().check("x");
         restart(List.of(), check);
         assertThat(state.snapshot().checksOf("app")).containsExactly(reloaded);
+    }
+
+    private void register(String json) throws Exception {
+        registrar
+                .registerService(ServiceRulesTest.service(json), "secret", Origin.API, false)
+                .await();
+    }
+
+    private void damage(String... checkIds) throws Exception {
+        for (String id : checkIds) {
+            Files.write(directory.resolve("checks").resolve(PrivateFiles.nameOf(id)), new byte[64]);
+        }
+    }
+
+    @Test
+    void aDamagedCheckIsCriticalUntilItIsRegisteredAgain() throws Exception {
+        String web = "{\"Name\":\"web\",\"Check\":{\"TTL\":\"1h\",\"Status\":\"passing\"}}";
+        restart(List.of());
+        register(web);
+        register("{\"Name\":\"db\",\"Checks\":[{\"TTL\":\"1h\"},{\"TTL\":\"1h\"}]}");
+        register("{\"Name\":\"plain\"}");
+        damage("service:web", "service:db:2");
+        // The first start must keep the damaged files for the second.
+        restart(List.of());
+        restart(List.of());
+        assertThat(state.snapshot().checks()).containsOnlyKeys("service:web", "service:db:1", "service:db:2");
+        assertThat(runners.calls).containsExactly("start service:db:1");
+        LocalCheck placeholder = state.snapshot().checksOf("web").getFirst();
+        assertThat(placeholder.check().status()).isEqualTo("critical");
+        assertThat(placeholder.check().output()).contains("damaged");
+        assertThat(placeholder.token()).isEqualTo("secret");
+
+        register(web);
+        assertThat(runners.calls).endsWith("start service:web");
+        registrar.deregisterService("db").await();
+        assertThat(store.load().damagedChecks()).isEmpty();
+    }
+
+    @Test
+    void maintenanceSurvivesADamagedFileUntilItIsDisabled() throws Exception {
+        List<ServiceDefinition> services = List.of(ConfiguredDefinitions.service(Map.of("name", "web")));
+        restart(services);
+        registrar.nodeMaintenance(true, "", "").await();
+        registrar.serviceMaintenance("web", true, "", "").await();
+        damage("_node_maintenance", "_service_maintenance:web");
+        restart(services);
+        assertThat(state.snapshot().checks()).containsOnlyKeys("_node_maintenance", "_service_maintenance:web");
+
+        registrar.nodeMaintenance(false, "", "").await();
+        registrar.serviceMaintenance("web", false, "", "").await();
+        restart(services);
+        assertThat(state.snapshot().checks()).isEmpty();
     }
 
     @Test
