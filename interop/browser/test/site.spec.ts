@@ -94,7 +94,7 @@ test('search finds tasks, settings, commands and errors', async ({ page }) => {
     const results = page.locator('a.result');
     const firstResults = () => results.evaluateAll((all) => all.slice(0, 5).map((link) => link.getAttribute('href')));
     for (const [query, path] of [
-        ['How do I rotate the gossip key?', '/docs/operate/security/gossip-key.html'],
+        ['How do I rotate the gossip key?', '/docs/operate/security/revoke-node.html'],
         ['uninstall', '/docs/start/install.html'],
         ['rename a node', '/docs/operate/maintenance/rename-node.html'],
         ['listen on all interfaces', '/docs/reference/ports.html'],
