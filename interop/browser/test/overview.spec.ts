@@ -88,7 +88,7 @@ test('the overview gives no all-clear that the token cannot back up', async ({ p
     await expect(title).toHaveText('1 service is down');
     await expect(page.getByRole('list', { name: 'Servers' })).toContainText('server-1');
     await register(aclAgent, instance('vault-1', 'vault', 'passing'));
-    await expect(title).toHaveText('All checks are passing');
+    await expect(verdict(page)).toContainText(/Passing.*All visible checks are passing.*ACLs hide the health of/);
     await checkAppearance(page, 'overview-passing');
 });
 

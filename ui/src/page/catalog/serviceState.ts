@@ -4,7 +4,8 @@ import { count } from '../../text/numbers';
 
 // The rules for a service's health, which every page uses. An instance is as healthy as the worst of its own checks,
 // its node's and its sidecar's. The service's state follows from its instances. A database in its other role
-// does not serve, but is no failure as long as another instance does.
+// does not serve, but is no failure as long as another instance does. The verdict has the same rules
+// (`ServiceHealth.java`), and both are tested against `serviceState.cases.txt`.
 
 /** `down`: clients can discover no instance. `degraded`: some instances are critical, but others still serve. */
 export type ServiceState = 'down' | 'degraded' | 'warning' | 'maintenance' | 'passing' | 'unknown';

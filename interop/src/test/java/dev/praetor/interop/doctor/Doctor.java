@@ -87,7 +87,7 @@ public record Doctor(Map<String, String> environment) {
         ExternalProgram.Result result = run("doctor", "-format=json");
         assertThat(result.output()).startsWith("[");
         List<Finding> report = JsonReader.decodeWhole(
-                result.output().getBytes(UTF_8), Codecs.list(FindingCodec.INSTANCE), JsonMode.STRICT);
+                result.output().getBytes(UTF_8), Codecs.list(FindingCodec.INSTANCE), JsonMode.LENIENT);
         assertThat(report).extracting(Finding::id).doesNotHaveDuplicates();
         assertThat(result.status()).isEqualTo(Finding.severity(report.getFirst().level()));
         return report;

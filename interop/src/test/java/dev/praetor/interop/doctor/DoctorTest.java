@@ -91,7 +91,7 @@ final class DoctorTest {
 
         remove(s3, "s3", doctor);
         Fix departed = doctor.finds(Problem.SERVER_NOT_REVOKED, "force-leave -prune s3");
-        VerdictAgreementTest.awaitVerdict(s1, 0, "passing", "All checks are passing");
+        VerdictAgreementTest.awaitVerdict(s1, "passing", "All checks are passing");
         departed.run();
         departed.clears();
 

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param leader its address; empty if there is none, and null if no server said
  * @param isFiltered whether ACLs may have hidden a part of the catalog
+ * @param isServerHealthHidden whether ACLs denied autopilot's view of the servers or the report of {@code doctor}
  * @param missingServers the servers that are no longer in the cluster, although no operator has removed them
  * @param rejectingServices the services with an instance that rejects its stored configuration
  * @param findings the report of {@code doctor}
@@ -17,6 +18,7 @@ public record Evidence(
         @Nullable String leader,
         Coverage coverage,
         boolean isFiltered,
+        boolean isServerHealthHidden,
         CatalogHealth catalog,
         long unhealthyServers,
         long missingServers,

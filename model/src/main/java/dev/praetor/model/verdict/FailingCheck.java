@@ -60,7 +60,7 @@ public record FailingCheck(
         if (status.equals(HealthCheck.WARNING)) {
             return HealthState.WARNING;
         }
-        return isInOtherRole ? HealthState.OTHER_ROLE : HealthState.CRITICAL;
+        return isInOtherRole && status.equals(HealthCheck.CRITICAL) ? HealthState.OTHER_ROLE : HealthState.CRITICAL;
     }
 
     boolean isAlias() {

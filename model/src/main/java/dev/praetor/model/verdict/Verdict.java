@@ -16,6 +16,8 @@ import java.util.stream.Stream;
  */
 public record Verdict(Level level, List<String> sentences) {
 
+    public static final Verdict UNREADABLE = new Verdict(Level.UNKNOWN, List.of("The catalog cannot be read"));
+
     public enum Level {
         PASSING,
         WARNING,
@@ -64,7 +66,7 @@ public record Verdict(Level level, List<String> sentences) {
 
     private static Verdict withCaveats(Evidence evidence, Supplier<Verdict> judge) {
         if (evidence.coverage() == Coverage.NONE) {
-            return new Verdict(Level.UNKNOWN, List.of("The catalog cannot be read"));
+            return UNREADABLE;
         }
         if (evidence.isFiltered() && evidence.catalog().equals(CatalogHealth.EMPTY)) {
             return new Verdict(Level.UNKNOWN, List.of("No instances are visible with your permissions"));
@@ -73,6 +75,9 @@ public record Verdict(Level level, List<String> sentences) {
         List<String> sentences = new ArrayList<>(visible.sentences());
         if (evidence.isFiltered()) {
             sentences.add("ACLs may hide more");
+        } else if (evidence.isServerHealthHidden()) {
+            // The level stays, so that a token for monitoring only the catalog does not raise a permanent alarm.
+            sentences.add("ACLs hide the health of the servers");
         }
         if (evidence.coverage() == Coverage.SOME) {
             sentences.add("Some checks could not be read");
@@ -91,14 +96,23 @@ public record Verdict(Level level, List<String> sentences) {
         }
         ServiceHealth service = evidence.catalog().services().getFirst();
         boolean rejects = evidence.rejectingServices() > 0;
-        Level level = switch (service.state()) {
+        // A missing server is a failed instance of the service "consul" that the catalog no longer lists.
+        boolean lacksServers = evidence.missingServers() > 0;
+        HealthState state =
+                lacksServers && service.state() != HealthState.DOWN ? HealthState.DEGRADED : service.state();
+        Level level = switch (state) {
             case DOWN -> Level.CRITICAL;
             case PASSING, MAINTENANCE -> rejects ? Level.WARNING : Level.PASSING;
             default -> Level.WARNING;
         };
-        String state = service.name() + " is " + describe(service.state()) + ": " + service.passing() + " of "
-                + service.instances() + " instances pass";
-        return new Verdict(level, rejects ? List.of(state, "It rejects a configuration change") : List.of(state));
+        List<String> sentences = new ArrayList<>();
+        sentences.add(service.name() + " is " + describe(state) + ": " + service.passing() + " of "
+                + service.instances() + (lacksServers ? " remaining" : "") + " instances pass");
+        add(sentences, evidence.missingServers(), "server", "missing");
+        if (rejects) {
+            sentences.add("It rejects a configuration change");
+        }
+        return new Verdict(level, sentences);
     }
 
     private static Verdict ofAllVisible(Evidence evidence) {
@@ -123,7 +137,8 @@ public record Verdict(Level level, List<String> sentences) {
         add(sentences, nodes(catalog, HealthState.MAINTENANCE), "node", "in maintenance");
         addServices(sentences, catalog, HealthState.MAINTENANCE);
         if (sentences.isEmpty()) {
-            sentences.add(isPartial(evidence) ? "All visible checks are passing" : "All checks are passing");
+            boolean seesAll = !isPartial(evidence) && !evidence.isServerHealthHidden();
+            sentences.add(seesAll ? "All checks are passing" : "All visible checks are passing");
         }
         return new Verdict(isCritical ? Level.CRITICAL : level, sentences);
     }

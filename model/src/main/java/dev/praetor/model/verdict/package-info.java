@@ -1,15 +1,16 @@
 /**
  * The rules that decide whether a datacenter is healthy. Pure.
  *
- * <p>{@code status} and the web UI must never disagree, so neither has rules of its own. Each caller collects
- * {@link Evidence}, and {@link Verdict} judges it. The agent does that for the web UI. {@code status} collects its own,
- * because it also has to work with Consul and with earlier releases.
+ * <p>{@code status}, {@code doctor} and the web UI's banner must never disagree, so none has rules of its own. Each
+ * caller collects {@link Evidence}, and {@link Verdict} judges it. The agent does that for the web UI. The two commands
+ * share their own collector, because they also have to work with Consul and with earlier releases. The web UI's lists
+ * compute the state of each service themselves, and share the test cases in {@code serviceState.cases.txt}.
  *
  * <p>The findings of {@code doctor} are part of the evidence. Each counts at the level that {@code doctor} reports,
  * unless it is only {@linkplain dev.praetor.model.doctor.Problem#isAdvisory advisory}.
  *
  * <p>A verdict passes only if nothing has failed and the catalog is current and completely visible. Maintenance is no
- * failure while another instance serves.
+ * failure while another instance serves. If ACLs hide only the health of the servers, the verdict says so.
  */
 @NullMarked
 package dev.praetor.model.verdict;

@@ -19,7 +19,7 @@ final class VerdictTest {
 
     private static Verdict judge(String leader, int missingServers, Finding... findings) {
         return Verdict.ofDatacenter(new Evidence(
-                leader, Coverage.ALL, false, CatalogHealth.EMPTY, 0, missingServers, 0, 0, List.of(findings)));
+                leader, Coverage.ALL, false, false, CatalogHealth.EMPTY, 0, missingServers, 0, 0, List.of(findings)));
     }
 
     private static Verdict verdict(Level level, String... sentences) {

@@ -67,6 +67,9 @@ final class EvidenceReader {
     private final List<String> errors = new ArrayList<>();
     private boolean isFiltered;
 
+    /** Lists are filtered, so only the calls that need {@code operator:read} can be denied. */
+    private boolean wasDenied;
+
     EvidenceReader(Router router, Timers timers, Caller caller, String datacenter, String token) {
         this.router = router;
         this.timers = timers;
@@ -121,6 +124,7 @@ final class EvidenceReader {
                 leader,
                 dump == null ? Coverage.NONE : errors.isEmpty() ? Coverage.ALL : Coverage.SOME,
                 isFiltered,
+                wasDenied,
                 catalog,
                 unhealthy,
                 missing.size(),
@@ -196,6 +200,7 @@ final class EvidenceReader {
             case Outcome.Success<T>(T value) -> value;
             case Outcome.Failure<T>(Throwable cause) -> {
                 ErrorCode code = ErrorCode.of(cause);
+                wasDenied |= code.isDenial();
                 if (!code.isDenial() && code != ErrorCode.UNKNOWN_METHOD) {
                     errors.add(String.valueOf(cause.getMessage()));
                 }

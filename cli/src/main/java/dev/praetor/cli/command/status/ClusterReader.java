@@ -13,62 +13,95 @@ import org.jspecify.annotations.Nullable;
 /** Reads the state of the servers. Creating it sends the requests. Not thread-safe. */
 final class ClusterReader {
 
+    private static final String FINDINGS = "doctor's findings";
+
+    /**
+     * The requests that only the overview needs.
+     *
+     * @param members null for another datacenter
+     */
+    private record Overview(
+            Reads.Pending autopilot, Reads.Pending peers, Reads.@Nullable Pending members, Reads.Pending doctor) {}
+
     private final Reads reads;
     private final Reads.Pending leader;
-    private final Reads.Pending autopilot;
-    private final Reads.Pending peers;
-    private final Reads.Pending missing;
-
-    /** These two describe only the agent's datacenter. */
-    private final Reads.@Nullable Pending members;
-
-    private final Reads.@Nullable Pending doctor;
+    private final Reads.@Nullable Pending missing;
+    private final @Nullable Overview overview;
 
     private boolean isComplete = true;
     private boolean isFiltered;
+    private boolean isHealthHidden;
 
-    ClusterReader(Reads reads, Reads.Pending leader) {
+    private ClusterReader(Reads reads, boolean listsMissing, @Nullable Overview overview) {
         this.reads = reads;
-        this.leader = leader;
-        autopilot = reads.startOnLeader(new Target("/v1/operator/autopilot/state"));
-        peers = reads.start(new Target("/v1/status/peers"));
-        missing = reads.start(new Target("/v1/praetor/explain/health").with("service", "consul"));
-        members = reads.isLocal()
-                ? reads.start(new Target("/v1/agent/members").with("filter", "Tags.role == \"consul\""))
-                : null;
-        doctor = reads.isLocal() ? reads.start(new Target("/v1/praetor/doctor")) : null;
+        this.overview = overview;
+        leader = reads.start(new Target("/v1/status/leader"));
+        missing = listsMissing ? reads.start(new Target("/v1/praetor/explain/health").with("service", "consul")) : null;
     }
 
-    /** Returns the leader's address; empty if there is none, and null if the request failed. */
-    static @Nullable String address(Reads reads, Reads.Pending leader) {
-        return reads.optional("the leader", leader) instanceof String address ? address : null;
+    static ClusterReader ofDatacenter(Reads reads, Reads.Pending doctor) {
+        Reads.Pending members = reads.isLocal()
+                ? reads.start(new Target("/v1/agent/members").with("filter", "Tags.role == \"consul\""))
+                : null;
+        Reads.Pending autopilot = reads.startOnLeader(new Target("/v1/operator/autopilot/state"));
+        Reads.Pending peers = reads.start(new Target("/v1/status/peers"));
+        return new ClusterReader(reads, true, new Overview(autopilot, peers, members, doctor));
+    }
+
+    /** Reads only the leader, and for the servers' own service also the missing servers. */
+    static ClusterReader ofService(Reads reads, String service) {
+        return new ClusterReader(reads, service.equalsIgnoreCase("consul"), null);
     }
 
     Report.Cluster finish() {
-        if (doctor == null) {
-            reads.miss("doctor's findings", "they cover only the agent's datacenter; omit -datacenter to see them");
+        String address = reads.optional("the leader", leader) instanceof String known ? known : null;
+        if (overview == null) {
+            List<Server> lost = Server.withMissing(List.of(), missingServers());
+            return new Report.Cluster(address, null, lost, 0, List.of(), isComplete, isFiltered, false);
         }
-        String address = address(reads, leader);
         // Without a leader, these requests would only wait for one.
         boolean hasLeader = address != null && !address.isEmpty();
-        Map<String, @Nullable Object> state =
-                hasLeader ? Fields.object(forOperators("server health", autopilot)) : Map.of();
-        List<Finding> findings =
-                Fields.objects(doctor == null ? null : forOperators("doctor's findings", doctor)).stream()
-                        .map(ClusterReader::finding)
-                        .filter(Finding::isFault)
-                        .toList();
+        Reads.Pending peerings = hasLeader ? reads.startOnLeader(new Target("/v1/peerings")) : null;
+        Map<String, @Nullable Object> state = hasLeader ? autopilotState(overview.autopilot()) : Map.of();
+        List<Finding> findings = faults(overview.doctor());
         List<Server> servers = Server.fromAutopilot(state);
         Integer tolerance = servers.isEmpty() ? null : Fields.count(state, "FailureTolerance");
         if (servers.isEmpty()) {
+            Reads.Pending members = overview.members();
             servers = Server.fromGossip(
                     Objects.requireNonNullElse(address, ""),
-                    reads.optional("Raft peers", peers),
+                    reads.optional("Raft peers", overview.peers()),
                     members == null ? null : reads.optional("gossip members", members));
         }
         servers = Server.withMissing(servers, missingServers());
+        long failingPeerings = peerings == null ? 0 : countFailing(peerings);
         return new Report.Cluster(
-                address, tolerance, servers, hasLeader ? failingPeerings() : 0, findings, isComplete, isFiltered);
+                address, tolerance, servers, failingPeerings, findings, isComplete, isFiltered, isHealthHidden);
+    }
+
+    private Map<String, @Nullable Object> autopilotState(Reads.Pending autopilot) {
+        try {
+            return Fields.object(autopilot.get().json());
+        } catch (ClientException e) {
+            missForOperators("server health", e);
+            return Map.of();
+        }
+    }
+
+    private List<Finding> faults(Reads.Pending doctor) {
+        try {
+            return Fields.objects(doctor.get().json()).stream()
+                    .map(ClusterReader::finding)
+                    .filter(Finding::isFault)
+                    .toList();
+        } catch (ClientException e) {
+            if (e.status() == 400 && !reads.isLocal()) {
+                reads.miss(FINDINGS, "they cover only the agent's datacenter; omit -datacenter to see them");
+            } else {
+                missForOperators(FINDINGS, e);
+            }
+            return List.of();
+        }
     }
 
     private static Finding finding(Map<String, @Nullable Object> json) {
@@ -81,6 +114,9 @@ final class ClusterReader {
     }
 
     private List<String> missingServers() {
+        if (missing == null) {
+            return List.of();
+        }
         try {
             isFiltered = missing.get().isFilteredByAcls();
             return Fields.strings(missing.get().object(), "MissingServers");
@@ -91,9 +127,9 @@ final class ClusterReader {
     }
 
     /** Most clusters have no peers, so a token that may not list them gets no warning. */
-    private long failingPeerings() {
+    private static long countFailing(Reads.Pending peerings) {
         try {
-            return reads.startOnLeader(new Target("/v1/peerings")).get().objects().stream()
+            return peerings.get().objects().stream()
                     .filter(peering -> Fields.text(peering, "State").equals(Peering.FAILING))
                     .count();
         } catch (ClientException deniedOrDisabled) {
@@ -101,16 +137,12 @@ final class ClusterReader {
         }
     }
 
-    private @Nullable Object forOperators(String part, Reads.Pending request) {
-        try {
-            return request.get().json();
-        } catch (ClientException e) {
-            if (e.status() == 403) {
-                reads.miss(part, "this requires an ACL token with operator:read");
-            } else {
-                miss(part, e);
-            }
-            return null;
+    private void missForOperators(String part, ClientException failure) {
+        if (failure.status() == 403) {
+            reads.miss(part, "this requires an ACL token with operator:read");
+            isHealthHidden = true;
+        } else {
+            miss(part, failure);
         }
     }
 

@@ -10,6 +10,7 @@ import dev.praetor.cli.terminal.Terminal;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,12 @@ final class Reads {
     /** A request in flight. */
     record Pending(FutureTask<AgentResponse> task) {
 
+        static Pending of(Callable<AgentResponse> request) {
+            FutureTask<AgentResponse> task = new FutureTask<>(request);
+            Thread.ofPlatform().daemon().name("status-request").start(task);
+            return new Pending(task);
+        }
+
         /** Waits for a successful response. */
         AgentResponse get() throws ClientException {
             try {
@@ -57,9 +64,7 @@ final class Reads {
 
     Pending startOnLeader(Target target) {
         Target scoped = requests.applyScope(target, terminal);
-        FutureTask<AgentResponse> task = new FutureTask<>(() -> agent.get(scoped));
-        Thread.ofPlatform().daemon().name("status-request").start(task);
-        return new Pending(task);
+        return Pending.of(() -> agent.get(scoped));
     }
 
     /** Whether the report is certain to be about the agent's own datacenter. */

@@ -43,6 +43,7 @@ record Report(
      * @param findings the checks of {@code doctor} that found a fault
      * @param isComplete whether every request succeeded, or was denied or unsupported
      * @param isFiltered whether ACLs hid a server
+     * @param isHealthHidden whether the token lacks {@code operator:read}
      */
     record Cluster(
             @Nullable String leader,
@@ -51,18 +52,15 @@ record Report(
             long failingPeerings,
             List<Finding> findings,
             boolean isComplete,
-            boolean isFiltered) {
-
-        static Cluster ofLeader(@Nullable String leader) {
-            return new Cluster(leader, null, List.of(), 0, List.of(), true, false);
-        }
-    }
+            boolean isFiltered,
+            boolean isHealthHidden) {}
 
     Verdict verdict() {
         Evidence evidence = new Evidence(
                 cluster.leader(),
                 coverage == Coverage.ALL && !cluster.isComplete() ? Coverage.SOME : coverage,
                 filtering != AclFiltering.NONE || cluster.isFiltered(),
+                cluster.isHealthHidden(),
                 health,
                 cluster.servers().stream().filter(Server::isUnhealthy).count(),
                 cluster.servers().stream().filter(Server::isMissing).count(),

@@ -25,10 +25,15 @@ record ReportJson(Report report, long limit) {
 
     private static final int MAX_CAUSE = 4_096;
 
-    Map<String, @Nullable Object> tree(Verdict verdict) {
+    static Map<String, @Nullable Object> of(Verdict verdict) {
         Map<String, @Nullable Object> json = new LinkedHashMap<>();
         json.put("Status", verdict.level().text());
         json.put("Summary", verdict.summary());
+        return json;
+    }
+
+    Map<String, @Nullable Object> tree(Verdict verdict) {
+        Map<String, @Nullable Object> json = of(verdict);
         json.put("Leader", report.cluster().leader());
         json.put("FailureTolerance", report.cluster().failureTolerance());
         json.put(

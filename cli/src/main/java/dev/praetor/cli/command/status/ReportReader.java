@@ -10,6 +10,7 @@ import dev.praetor.model.verdict.Evidence.Coverage;
 import dev.praetor.model.verdict.FailingCheck;
 import dev.praetor.model.verdict.Failure;
 import dev.praetor.model.verdict.HealthState;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -17,18 +18,34 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a {@link Report}: first the current state, then when the worst failures began, then the changes before. */
-record ReportReader(Reads reads, String service) {
+/**
+ * Reads a {@link Report}: first the current state, then when the worst failures began, then the changes before.
+ *
+ * @param explains whether to take the last two steps, which do not affect the verdict
+ */
+record ReportReader(Reads reads, String service, ClusterReader servers, boolean explains) {
+
+    /** The default time limit for each request. */
+    static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    static final String DOCTOR = "/v1/praetor/doctor";
 
     /** The number of rows per list that get a request for their time and fix. */
     static final int EXPLAINED = 10;
 
     private static final String REJECTIONS = "rejected configuration";
 
+    /** @param service empty for the datacenter */
+    static ReportReader of(Reads reads, String service) {
+        ClusterReader servers = service.isEmpty()
+                ? ClusterReader.ofDatacenter(reads, reads.start(new Target(DOCTOR)))
+                : ClusterReader.ofService(reads, service);
+        return new ReportReader(reads, service, servers, true);
+    }
+
     /** Throws if the token is rejected or the agent says nothing at all. */
     Report read() throws ClientException {
         boolean isOverview = service.isEmpty();
-        Reads.Pending leader = reads.start(new Target("/v1/status/leader"));
         Reads.Pending services = reads.start(
                 isOverview
                         ? new Target("/v1/internal/ui/services").with("instances", "")
@@ -38,7 +55,6 @@ record ReportReader(Reads reads, String service) {
                         ? new Target("/v1/health/state/any").with("filter", "Status != \"passing\"")
                         : new Target("/v1/health/connect/", service));
         Reads.Pending reports = reads.start(new Target("/v1/praetor/config-reports").with("rejected", ""));
-        ClusterReader servers = isOverview ? new ClusterReader(reads, leader) : null;
 
         List<Map<String, @Nullable Object>> found;
         AclFiltering filtering;
@@ -46,7 +62,7 @@ record ReportReader(Reads reads, String service) {
             found = services.get().objects();
             filtering = reads.filtering(services.get());
         } catch (ClientException e) {
-            return withoutCatalog(e, servers);
+            return withoutCatalog(e);
         }
         CatalogHealth health = CatalogHealth.EMPTY;
         Coverage coverage = Coverage.ALL;
@@ -63,19 +79,18 @@ record ReportReader(Reads reads, String service) {
             }
             health = isOverview ? CatalogJson.ofDatacenter(found, more) : CatalogJson.ofService(service, found, more);
         }
-        List<Failure> failures = worstFailures(health);
+        List<Failure> failures = explains ? worstFailures(health) : List.of();
         Map<FailingCheck, Explanation> explanations = Explanation.read(
                 reads, failures.stream().flatMap(Failure::checks).toList());
-        Changes changes = changesAround(failures, explanations);
+        Changes changes = explains ? changesAround(failures, explanations) : Changes.NONE;
         List<Map<String, @Nullable Object>> rejections = rejections(reports);
-        Report.Cluster cluster =
-                servers == null ? Report.Cluster.ofLeader(ClusterReader.address(reads, leader)) : servers.finish();
+        Report.Cluster cluster = servers.finish();
         return new Report(
                 service, cluster, coverage, filtering, health, explanations, rejections, changes, reads.warnings());
     }
 
-    private Report withoutCatalog(ClientException failure, @Nullable ClusterReader servers) throws ClientException {
-        if (servers == null || failure.status() == 403) {
+    private Report withoutCatalog(ClientException failure) throws ClientException {
+        if (!service.isEmpty() || failure.status() == 403) {
             throw failure;
         }
         reads.miss("services", failure);

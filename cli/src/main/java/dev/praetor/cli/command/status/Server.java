@@ -77,7 +77,8 @@ record Server(String name, String address, String role, String health, String si
         return health.equals("missing");
     }
 
+    /** Only autopilot's judgment counts, because the agent's verdict for the web UI does not use gossip either. */
     boolean isUnhealthy() {
-        return health.equals("unhealthy") || health.equals("failed") || health.equals("left");
+        return health.equals("unhealthy");
     }
 }

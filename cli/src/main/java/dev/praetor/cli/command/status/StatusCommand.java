@@ -28,7 +28,7 @@ public final class StatusCommand implements Command {
             "Maximum number of rows per list, or 0 for all. Only the first " + ReportReader.EXPLAINED
                     + " show a time.");
     private final Setting<Duration> timeout =
-            flags.duration("timeout", Duration.ofSeconds(5), "Time limit for each request.");
+            flags.duration("timeout", ReportReader.TIMEOUT, "Time limit for each request.");
     private final ScopedRequests requests = ScopedRequests.forDatacenter(flags);
 
     @Override
@@ -49,7 +49,8 @@ public final class StatusCommand implements Command {
         String service = rest.isEmpty() ? "" : rest.getFirst();
         try (OwnedTimers timers = new SleepingTimers("status-timers")) {
             ConsulClient agent = requests.connect(terminal).withTimeout(timers, timeout.get());
-            Report report = new ReportReader(new Reads(agent, requests, terminal), service).read();
+            Report report = ReportReader.of(new Reads(agent, requests, terminal), service)
+                    .read();
             int code = print(report, terminal);
             if (!service.isEmpty() && report.services().isEmpty() && report.filtering() == AclFiltering.NONE) {
                 new UnknownNames(agent, target -> requests.applyScope(target.with("stale", ""), terminal), terminal)

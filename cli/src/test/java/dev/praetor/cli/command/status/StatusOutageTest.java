@@ -118,10 +118,44 @@ final class StatusOutageTest {
     @Test
     void saysWhichPartsAreMissing() {
         agent.respond(CHECKS, 429, "rate limit exceeded");
+        agent.respond("GET /v1/praetor/doctor", 400, "Cannot check the datacenter dc1 from dc2");
         CommandResult result = agent.run("status", "-timeout=1m", "-datacenter=dc1");
         assertThat(result.code()).isEqualTo(1);
         assertThat(result.out()).startsWith("All visible checks are passing. Some checks could not be read.\n");
         assertThat(result.error()).contains("cannot show checks", "omit -datacenter");
+    }
+
+    @Test
+    void countsTheFindingsIfTheNamedDatacenterIsTheAgents() {
+        agent.respond("GET /v1/praetor/doctor", "[{\"ID\": \"disk\", \"Level\": \"fail\"}]");
+        String summary = "1 doctor check is failing (disk).\n";
+        assertThat(agent.run("status", "-timeout=1m", "-datacenter=dc1").out()).startsWith(summary);
+        assertThat(agent.run("doctor", "-datacenter=dc1").out()).contains("\nVerdict: " + summary);
+    }
+
+    @Test
+    void doctorEndsWithTheVerdictButKeepsItsExitCode() {
+        agent.respond("GET /v1/praetor/doctor", "[{\"ID\": \"leader\", \"Level\": \"ok\", \"Message\": \"s1 leads\"}]");
+        agent.respond(CHECKS, "[{\"Node\": \"a\", \"CheckID\": \"serfHealth\", \"Status\": \"critical\"}]");
+        CommandResult result = agent.run("doctor");
+        assertThat(result.code()).isZero();
+        assertThat(result.error()).isEmpty();
+        assertThat(result.out()).isEqualTo("""
+            ok    leader        s1 leads
+
+            Verdict: 1 service is down. 1 node is failing.
+            For the health of services and nodes, run: praetor status
+            The exit code depends only on the checks above, not on the verdict.
+            """);
+        assertThat(agent.requests())
+                .filteredOn(each -> each.contains("/doctor"))
+                .hasSize(1);
+        assertThat(agent.requests()).noneMatch(each -> each.contains("/history"));
+
+        agent.respond(SERVICES, 403, "Permission denied");
+        CommandResult blind = agent.run("doctor");
+        assertThat(blind.code()).isZero();
+        assertThat(blind.out()).contains("\nVerdict: The catalog cannot be read.\n");
     }
 
     @Test
