@@ -113,7 +113,8 @@ public final class ServerNode implements AutoCloseable {
 
         Relay relay = extensions.relay();
         Services services = new Services();
-        FailingEntries failing = new FailingEntries(tools.clock());
+        FailingEntries failing =
+                new FailingEntries(tools.clock(), () -> raft.leadership().leading());
         routing = new RequestRouting(settings, tools, extensions, writes, services, watches.applied(), failing);
         origins = WriteOrigins.of(tools.pools().lan(), tools.pools().wan());
         CallHandler localCalls = new RpcCalls(settings.datacenter(), services, routing, origins);

@@ -10,12 +10,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The entries that one task is failing on, and the time of their next retry. Logs each failure once. Thread-safe.
+ *
+ * <p>A failure while the server stops, or after it has lost its leadership, is no fault of the entry. It only delays the
+ * retry, and is neither logged nor reported.
  *
  * <p>Entries beyond {@link #MAX_ENTRIES} are not recorded, so the task treats them as new in each of its passes.
  */
@@ -30,10 +34,11 @@ public final class Failures {
     /** A failure that the first retries cure needs no operator. */
     private static final Duration LASTING = Duration.ofSeconds(5);
 
-    private record Item(Subject subject, long version, String error, long sinceNanos) {}
+    private record Item(Subject subject, long version, String error, long sinceNanos, boolean isAtFault) {}
 
     private final String work;
     private final Clock clock;
+    private final BooleanSupplier isLeader;
     private final Set<Failures> registry;
 
     @GuardedBy("this")
@@ -45,9 +50,10 @@ public final class Failures {
     @GuardedBy("this")
     private long retryNanos;
 
-    Failures(String work, Clock clock, Set<Failures> registry) {
+    Failures(String work, Clock clock, BooleanSupplier isLeader, Set<Failures> registry) {
         this.work = work;
         this.clock = clock;
+        this.isLeader = isLeader;
         this.registry = registry;
     }
 
@@ -68,13 +74,16 @@ public final class Failures {
             attempts = 1;
         }
         String excerpt = Excerpt.of(error, MAX_ERROR);
-        if (earlier == null || !earlier.error().equals(excerpt)) {
+        boolean isAtFault = isLeader.getAsBoolean();
+        Item reported = earlier != null && earlier.isAtFault() ? earlier : null;
+        if (isAtFault && (reported == null || !reported.error().equals(excerpt))) {
             LOG.atWarn()
                     .addKeyValue("entry", subject.description())
                     .addKeyValue("error", error)
                     .log("{} failed for an entry; continuing with the others", work);
         }
-        items.put(shorten(key), new Item(subject, version, excerpt, earlier == null ? now : earlier.sinceNanos()));
+        long since = reported == null ? now : reported.sinceNanos();
+        items.put(shorten(key), new Item(subject, version, excerpt, since, isAtFault));
         registry.add(this);
     }
 
@@ -142,7 +151,7 @@ public final class Failures {
     synchronized List<FailingEntries.Failure> lasting() {
         long now = clock.nanoTime();
         return items.values().stream()
-                .filter(item -> now - item.sinceNanos() >= LASTING.toNanos())
+                .filter(item -> item.isAtFault() && now - item.sinceNanos() >= LASTING.toNanos())
                 .map(item -> new FailingEntries.Failure(work, item.subject(), item.error()))
                 .toList();
     }

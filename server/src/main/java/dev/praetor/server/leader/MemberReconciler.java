@@ -319,8 +319,7 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
             String error = errors.remove(key);
             if (error == null) {
                 failures.remove(key);
-            } else if (consensus.leadership().leading()) {
-                // Otherwise the server is stopping or has lost its leadership, which is no fault of this member.
+            } else {
                 failures.failed(key, Subject.node(name), error);
             }
             boolean rerun = Boolean.TRUE.equals(inProgress.remove(key));

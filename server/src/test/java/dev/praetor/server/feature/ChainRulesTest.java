@@ -82,7 +82,7 @@ final class ChainRulesTest {
                                     consensus,
                                     "dc1",
                                     List.of(HTTP),
-                                    new FailingEntries(server.clock).of("bootstrap"),
+                                    new FailingEntries(server.clock, () -> true).of("bootstrap"),
                                     new TaskSchedule(server.timers, Runnable::run))
                             .start(consensus.leadership().term());
                     return ConfigTables.lookup(consensus.snapshot()).proxyDefaults() != null;

@@ -102,7 +102,7 @@ class AclReplicationTest {
                         }
                     },
                     new ReplicationFailures(),
-                    new FailingEntries(secondary.clock)),
+                    new FailingEntries(secondary.clock, () -> true)),
             status);
 
     /** The index replicated by the last round for each kind, or -1 if the round failed. */

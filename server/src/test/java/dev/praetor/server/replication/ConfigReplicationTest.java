@@ -59,7 +59,7 @@ class ConfigReplicationTest {
                     new RunToCompletion(),
                     LeaderObserver.NONE,
                     new ReplicationFailures(),
-                    new FailingEntries(secondary.clock)),
+                    new FailingEntries(secondary.clock, () -> true)),
             false,
             Pacing::standard,
             RoundObserver.NONE);

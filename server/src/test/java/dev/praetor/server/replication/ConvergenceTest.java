@@ -113,7 +113,7 @@ class ConvergenceTest {
                 new RunToCompletion(),
                 LeaderObserver.NONE,
                 new ReplicationFailures(),
-                new FailingEntries(secondary.clock));
+                new FailingEntries(secondary.clock, () -> true));
         tasks.addAll(AclReplication.tasks(tools, new AclReplicationTracker(settings, secondary.clock)));
         for (ReplicatedKind<?, ?> kind : List.of(
                 new ReplicatedConfigEntries(TestServer.DATACENTER, secondary.node.consensus()::snapshot),

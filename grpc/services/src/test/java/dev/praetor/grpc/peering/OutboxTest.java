@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class OutboxTest {
 
     private final ManualClock clock = new ManualClock();
-    private final FailingEntries failing = new FailingEntries(clock);
+    private final FailingEntries failing = new FailingEntries(clock, () -> true);
     private final Outbox outbox = new Outbox("east", failing.of("export"));
 
     private static ExportCatalog.Offer offer(String... names) {
