@@ -11,6 +11,7 @@ import dev.praetor.cli.client.Target;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.Fields;
+import dev.praetor.cli.terminal.EscapingStream;
 import dev.praetor.cli.terminal.Terminal;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.error.ErrorCode;
@@ -235,13 +236,13 @@ public final class MaintCommand implements Command {
     }
 
     private static void printEntry(Map<String, @Nullable Object> entry, Terminal terminal) {
-        String service = Fields.text(entry, "ServiceID");
+        String service = EscapingStream.oneLine(Fields.text(entry, "ServiceID"));
         terminal.out()
                 .println(
                         service.isEmpty()
-                                ? "Node:\n  Name:   " + Fields.text(entry, "Node")
+                                ? "Node:\n  Name:   " + EscapingStream.oneLine(Fields.text(entry, "Node"))
                                 : "Service:\n  ID:     " + service);
-        terminal.out().println("  Reason: " + Fields.text(entry, "Reason"));
+        terminal.out().println("  Reason: " + EscapingStream.oneLine(Fields.text(entry, "Reason")));
         terminal.out().println();
     }
 

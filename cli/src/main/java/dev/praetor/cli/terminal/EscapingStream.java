@@ -47,6 +47,11 @@ public final class EscapingStream extends PrintStream {
         return escaped.toString();
     }
 
+    /** Returns the text escaped and on one line, so that it cannot pose as further output, even in a pipe. */
+    public static String oneLine(String text) {
+        return escape(text.replaceAll("[\\t\\v]\\s*", " "));
+    }
+
     /** Each write is decoded by itself; bytes that are not UTF-8 become U+FFFD. */
     private static final class Escaping extends OutputStream {
 

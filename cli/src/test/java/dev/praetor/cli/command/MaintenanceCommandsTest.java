@@ -75,6 +75,15 @@ class MaintenanceCommandsTest {
     }
 
     @Test
+    void listsAReasonAsOneLineOfText() {
+        assertThat(run("maint", "-enable", "-reason=disk\u001b[2J\n\nService:\n  ID: db")
+                        .code())
+                .isZero();
+        assertThat(run("maint").out()).isEqualTo("Node:\n  Name:   n1\n  Reason: disk\\x1b[2J Service: ID: db\n\n");
+        assertThat(run("maint", "-format=json").out()).contains("\\n\\nService:");
+    }
+
+    @Test
     void remoteMaintenanceIsTheAgentsOwnMode() {
         agent.put("/v1/agent/service/register", "{\"ID\":\"web 1\",\"Name\":\"web\"}");
         assertThat(run("maint", "-enable", "-node=n1", "-service=web 1", "-reason=disk <full>")

@@ -137,7 +137,7 @@ record ReportText(Report report, long limit, PrintStream out) {
     }
 
     static String line(String text) {
-        return EscapingStream.escape(shorten(text, MAX_LINE).replaceAll("[\\t\\v]\\s*", " "));
+        return EscapingStream.oneLine(shorten(text, MAX_LINE));
     }
 
     static String shorten(String text, int maxLength) {
