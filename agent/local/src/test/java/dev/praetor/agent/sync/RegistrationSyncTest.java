@@ -2,9 +2,7 @@ package dev.praetor.agent.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.praetor.agent.acl.AclObserver;
 import dev.praetor.agent.acl.AgentToken;
-import dev.praetor.agent.acl.AgentTokens;
 import dev.praetor.agent.check.CheckFactory;
 import dev.praetor.agent.check.RunningChecks;
 import dev.praetor.agent.config.Settings;
@@ -13,11 +11,8 @@ import dev.praetor.agent.local.AssignedPorts;
 import dev.praetor.agent.local.CheckTypes;
 import dev.praetor.agent.local.DefinitionStore;
 import dev.praetor.agent.local.Done;
-import dev.praetor.agent.local.FakeRunners;
 import dev.praetor.agent.local.LocalChange;
 import dev.praetor.agent.local.LocalProxies;
-import dev.praetor.agent.local.LocalState;
-import dev.praetor.agent.local.NodeIdentity;
 import dev.praetor.agent.local.Origin;
 import dev.praetor.agent.local.Registrar;
 import dev.praetor.agent.local.SidecarSettings;
@@ -26,8 +21,6 @@ import dev.praetor.agent.local.StoredDefinitions;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
-import dev.praetor.base.time.ManualClock;
-import dev.praetor.base.time.ManualTimers;
 import dev.praetor.check.CheckSettings;
 import java.io.IOException;
 import java.time.Duration;
@@ -44,38 +37,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the catalog gets from registrations when tokens are rotated, tags change or the disk fails. */
-class RegistrationSyncTest {
+class RegistrationSyncTest extends SyncFixture {
 
-    private static final NodeIdentity NODE = new NodeIdentity("id", "n", "dc1", "127.0.0.1", Map.of(), Map.of(), null);
-
-    private final ManualClock clock = new ManualClock();
-    private final ManualTimers timers = new ManualTimers(clock);
-    private final LocalState local = new LocalState();
-    private final FakeCatalog catalog = new FakeCatalog();
-    private final AgentTokens tokens = new AgentTokens(null);
     private final SlowDisk disk = new SlowDisk();
-    private final AntiEntropy antiEntropy = new AntiEntropy(
-            SyncSettings.DEFAULTS,
-            NODE,
-            local,
-            catalog,
-            DefinitionStore.NONE,
-            tokens,
-            AclObserver.NONE,
-            timers,
-            clock,
-            Runnable::run,
-            new Random(1),
-            () -> 1);
-    private final Registrar registrar = new Registrar(
-            NODE,
-            local,
-            new FakeRunners(),
+    private final Registrar registrar = newRegistrar(
             disk,
-            antiEntropy,
             new SidecarSettings(
-                    SidecarSettings.DEFAULTS.sidecarPorts(), SidecarSettings.DEFAULTS.exposePorts(), false, false),
-            clock);
+                    SidecarSettings.DEFAULTS.sidecarPorts(), SidecarSettings.DEFAULTS.exposePorts(), false, false));
     private final List<Boolean> succeeded = new ArrayList<>();
 
     private static final class SlowDisk implements DefinitionStore {

@@ -2,23 +2,15 @@ package dev.praetor.agent.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.praetor.agent.acl.AclObserver;
-import dev.praetor.agent.acl.AgentTokens;
 import dev.praetor.agent.definition.ConfiguredDefinitions;
 import dev.praetor.agent.local.CheckTypes;
-import dev.praetor.agent.local.DefinitionStore;
 import dev.praetor.agent.local.Done;
-import dev.praetor.agent.local.FakeRunners;
-import dev.praetor.agent.local.LocalState;
 import dev.praetor.agent.local.NodeIdentity;
 import dev.praetor.agent.local.Origin;
 import dev.praetor.agent.local.Registrar;
 import dev.praetor.agent.local.RejectedEntry;
-import dev.praetor.agent.local.SidecarSettings;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
-import dev.praetor.base.time.ManualClock;
-import dev.praetor.base.time.ManualTimers;
 import dev.praetor.build.Seed;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.NodeBuilder;
@@ -38,36 +30,13 @@ import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Entries fail independently, and the catalog lists no instance without its failures. Time passes only on request. */
-class RejectedEntriesTest {
+class RejectedEntriesTest extends SyncFixture {
 
-    private static final NodeIdentity NODE = new NodeIdentity("id", "n", "dc1", "127.0.0.1", Map.of(), Map.of(), null);
     private static final String FULL = "State store quota exceeded: 1 GiB";
     private static final List<String> REJECTIONS = List.of("Invalid service address", "Permission denied", FULL);
     private static final int BAD_PORT = 13;
 
-    private final ManualClock clock = new ManualClock();
-    private final ManualTimers timers = new ManualTimers(clock);
-    private final LocalState local = new LocalState();
-    private final FakeCatalog catalog = new FakeCatalog();
-    private final AntiEntropy antiEntropy = newAntiEntropy();
-    private final Registrar registrar = new Registrar(
-            NODE, local, new FakeRunners(), DefinitionStore.NONE, antiEntropy, SidecarSettings.DEFAULTS, clock);
-
-    private AntiEntropy newAntiEntropy() {
-        return new AntiEntropy(
-                SyncSettings.DEFAULTS,
-                NODE,
-                local,
-                catalog,
-                DefinitionStore.NONE,
-                new AgentTokens(null),
-                AclObserver.NONE,
-                timers,
-                clock,
-                Runnable::run,
-                new Random(1),
-                () -> 1);
-    }
+    private final Registrar registrar = newRegistrar();
 
     @BeforeEach
     void start() {

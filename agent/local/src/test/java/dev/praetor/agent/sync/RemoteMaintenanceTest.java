@@ -2,19 +2,10 @@ package dev.praetor.agent.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.praetor.agent.acl.AclObserver;
-import dev.praetor.agent.acl.AgentTokens;
 import dev.praetor.agent.definition.ConfiguredDefinitions;
-import dev.praetor.agent.local.DefinitionStore;
-import dev.praetor.agent.local.FakeRunners;
-import dev.praetor.agent.local.LocalState;
-import dev.praetor.agent.local.NodeIdentity;
 import dev.praetor.agent.local.Origin;
 import dev.praetor.agent.local.Registrar;
-import dev.praetor.agent.local.SidecarSettings;
 import dev.praetor.base.reply.PendingReply;
-import dev.praetor.base.time.ManualClock;
-import dev.praetor.base.time.ManualTimers;
 import dev.praetor.model.catalog.MaintenanceOrder;
 import dev.praetor.model.maintenance.MaintenanceChecks;
 import java.io.IOException;
@@ -23,35 +14,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The agent's handling of maintenance orders. */
-class RemoteMaintenanceTest {
+class RemoteMaintenanceTest extends SyncFixture {
 
     private static final String CHECK = "_service_maintenance:web-1";
-    private static final NodeIdentity NODE = new NodeIdentity("id", "n", "dc1", "127.0.0.1", Map.of(), Map.of(), null);
 
-    private final ManualClock clock = new ManualClock();
-    private final ManualTimers timers = new ManualTimers(clock);
-    private final LocalState local = new LocalState();
-    private final FakeCatalog catalog = new FakeCatalog();
-    private final AntiEntropy antiEntropy = new AntiEntropy(
-            SyncSettings.DEFAULTS,
-            NODE,
-            local,
-            catalog,
-            DefinitionStore.NONE,
-            new AgentTokens(null),
-            AclObserver.NONE,
-            timers,
-            clock,
-            Runnable::run,
-            new Random(1),
-            () -> 1);
-    private final Registrar registrar = new Registrar(
-            NODE, local, new FakeRunners(), DefinitionStore.NONE, antiEntropy, SidecarSettings.DEFAULTS, clock);
+    private final Registrar registrar = newRegistrar();
     private final List<String> steps = new ArrayList<>();
     private final PendingReply<Boolean> claim = new PendingReply<>();
 

@@ -2,51 +2,21 @@ package dev.praetor.agent.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.praetor.agent.acl.AclObserver;
-import dev.praetor.agent.acl.AgentTokens;
 import dev.praetor.agent.definition.ConfiguredDefinitions;
-import dev.praetor.agent.local.DefinitionStore;
-import dev.praetor.agent.local.FakeRunners;
-import dev.praetor.agent.local.LocalState;
-import dev.praetor.agent.local.NodeIdentity;
 import dev.praetor.agent.local.Origin;
 import dev.praetor.agent.local.Registrar;
-import dev.praetor.agent.local.SidecarSettings;
-import dev.praetor.base.time.ManualClock;
-import dev.praetor.base.time.ManualTimers;
 import dev.praetor.gossip.UserEvent;
 import dev.praetor.model.removal.PendingRemoval;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /** The agent's handling of services removed through the servers. */
-class RemovedServicesTest {
+class RemovedServicesTest extends SyncFixture {
 
-    private static final NodeIdentity NODE = new NodeIdentity("id", "n", "dc1", "127.0.0.1", Map.of(), Map.of(), null);
-
-    private final ManualClock clock = new ManualClock();
-    private final ManualTimers timers = new ManualTimers(clock);
-    private final LocalState local = new LocalState();
-    private final FakeCatalog catalog = new FakeCatalog();
-    private final AntiEntropy antiEntropy = new AntiEntropy(
-            SyncSettings.DEFAULTS,
-            NODE,
-            local,
-            catalog,
-            DefinitionStore.NONE,
-            new AgentTokens(null),
-            AclObserver.NONE,
-            timers,
-            clock,
-            Runnable::run,
-            new Random(1),
-            () -> 1);
-    private final Registrar registrar = new Registrar(
-            NODE, local, new FakeRunners(), DefinitionStore.NONE, antiEntropy, SidecarSettings.DEFAULTS, clock);
+    private final Registrar registrar = newRegistrar();
     private final RemovalListener listener =
             new RemovalListener("n", antiEntropy::onRemovalGossip, antiEntropy::onRestore);
 

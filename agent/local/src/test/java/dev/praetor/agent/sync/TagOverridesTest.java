@@ -2,58 +2,30 @@ package dev.praetor.agent.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.praetor.agent.acl.AclObserver;
-import dev.praetor.agent.acl.AgentTokens;
 import dev.praetor.agent.definition.ConfiguredDefinitions;
 import dev.praetor.agent.definition.ServiceDefinition;
-import dev.praetor.agent.local.CheckRunners;
-import dev.praetor.agent.local.DefinitionStore;
-import dev.praetor.agent.local.FakeRunners;
-import dev.praetor.agent.local.LocalState;
-import dev.praetor.agent.local.NodeIdentity;
 import dev.praetor.agent.local.Origin;
 import dev.praetor.agent.local.Registrar;
-import dev.praetor.agent.local.SidecarSettings;
-import dev.praetor.base.time.ManualClock;
-import dev.praetor.base.time.ManualTimers;
 import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.catalog.NodeServiceBuilder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /** With {@code EnableTagOverride}, the most recent tag change wins. */
 class TagOverridesTest {
 
-    private static final NodeIdentity NODE = new NodeIdentity("id", "n", "dc1", "127.0.0.1", Map.of(), Map.of(), null);
-
     private final FakeCatalog catalog = new FakeCatalog();
     private final FakeStore store = new FakeStore();
-    private Agent agent = new Agent();
+    private Agent agent = new Agent(catalog, store);
 
-    /** An agent whose catalog and data directory outlive it. */
-    private final class Agent {
-        final ManualClock clock = new ManualClock();
-        final ManualTimers timers = new ManualTimers(clock);
-        final LocalState local = new LocalState();
-        final AntiEntropy antiEntropy = new AntiEntropy(
-                SyncSettings.DEFAULTS,
-                NODE,
-                local,
-                catalog,
-                store,
-                new AgentTokens(null),
-                AclObserver.NONE,
-                timers,
-                clock,
-                Runnable::run,
-                new Random(1),
-                () -> 1);
-        final CheckRunners runners = new FakeRunners();
-        final Registrar registrar =
-                new Registrar(NODE, local, runners, DefinitionStore.NONE, antiEntropy, SidecarSettings.DEFAULTS, clock);
+    private static final class Agent extends SyncFixture {
+        final Registrar registrar = newRegistrar();
+
+        Agent(FakeCatalog catalog, FakeStore store) {
+            super(catalog, store);
+        }
     }
 
     private static ServiceDefinition web(int port, String... tags) {
@@ -77,7 +49,7 @@ class TagOverridesTest {
     /** Restarts the agent with the service in its configuration. */
     private void restart(String... tags) {
         agent.antiEntropy.close();
-        agent = new Agent();
+        agent = new Agent(catalog, store);
         agent.registrar.registerService(web(1, tags), "", Origin.CONFIG, false).whenDone(outcome -> {});
         start();
     }
