@@ -2,6 +2,7 @@ package dev.praetor.consensus.jraft;
 
 import com.alipay.sofa.jraft.NodeManager;
 import com.alipay.sofa.jraft.Status;
+import com.alipay.sofa.jraft.core.ElectionTimeout;
 import com.alipay.sofa.jraft.core.LogCache;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.core.ReadIndexService;
@@ -395,8 +396,7 @@ public final class JRaftConsensus implements Consensus {
     public void electionTimeout(Duration timeout) {
         if (!closed && !timeout.equals(electionTimeout)) {
             electionTimeout = timeout;
-            // JRaft derives the heartbeat interval from the timeout, which must not include an allowance.
-            stalls.withoutAllowance(() -> node.resetElectionTimeoutMs((int) timeout.toMillis()));
+            ElectionTimeout.reset(node, (int) timeout.toMillis());
         }
     }
 

@@ -16,7 +16,6 @@ final class StallMonitor {
     private final LongConsumer onTick;
     private volatile boolean running;
     private volatile boolean extending;
-    private volatile boolean suspended;
 
     StallMonitor(Timers timers, LongSupplier nanoClock, Supplier<Duration> electionTimeout, LongConsumer onTick) {
         this.onTick = onTick;
@@ -38,22 +37,12 @@ final class StallMonitor {
     synchronized int allowanceMillis() {
         Duration allowance = running ? stalls.observe(nanoClock.getAsLong(), electionTimeout.get()) : Duration.ZERO;
         extending = allowance.isPositive();
-        return suspended ? 0 : (int) allowance.toMillis();
+        return (int) allowance.toMillis();
     }
 
     /** Returns whether the latest allowance was above zero. Cheap enough for every read. */
     boolean isExtending() {
         return extending;
-    }
-
-    /** Makes the allowance zero while an action runs. Calls must not overlap. */
-    void withoutAllowance(Runnable action) {
-        suspended = true;
-        try {
-            action.run();
-        } finally {
-            suspended = false;
-        }
     }
 
     private void tick() {

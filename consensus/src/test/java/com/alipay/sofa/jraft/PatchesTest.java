@@ -3,6 +3,7 @@ package com.alipay.sofa.jraft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alipay.sofa.jraft.core.BatchAppender;
+import com.alipay.sofa.jraft.core.ElectionTimeout;
 import com.alipay.sofa.jraft.core.LogCache;
 import com.alipay.sofa.jraft.core.ReadIndexService;
 import com.alipay.sofa.jraft.core.UnlockedNode;
@@ -54,7 +55,14 @@ class PatchesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(classes = {BatchAppender.class, LogCache.class, ReadIndexService.class, UnlockedNode.class})
+    @ValueSource(
+            classes = {
+                BatchAppender.class,
+                ElectionTimeout.class,
+                LogCache.class,
+                ReadIndexService.class,
+                UnlockedNode.class
+            })
     void privateMembersExist(Class<?> patch) throws IllegalAccessException {
         // Initialization looks them up, and throws if one is missing.
         assertThat(MethodHandles.lookup().ensureInitialized(patch)).isSameAs(patch);
@@ -87,6 +95,8 @@ class PatchesTest {
         "storage/impl/LogManagerImpl, appendEntries, LogManagerImpl.wakeupAllWaiter",
         "storage/impl/LogManagerImpl, wakeupAllWaiter, ThreadPoolsFactory.runInThread",
         "storage/impl/LogManagerImpl, wakeupAllWaiter, LogManagerImpl.groupId",
+        "core/ReplicatorGroupImpl, addReplicator, ReplicatorGroupImpl.commonOptions",
+        "core/Replicator, startHeartbeatTimer, ReplicatorOptions.getDynamicHeartBeatTimeoutMs",
         "core/NodeImpl, randomTimeout, RaftOptions.getMaxElectionDelayMs",
         "util/RepeatedTimer, schedule, RepeatedTimer.adjustTimeout",
         "core/NodeImpl, isCurrentLeaderValid, NodeOptions.getElectionTimeoutMs",

@@ -73,6 +73,9 @@ final class DurableCluster implements AutoCloseable {
         boolean drops(String from, String to, AppendEntriesRequest notice);
     }
 
+    /** The election timeout of the members that start from now on. */
+    Duration electionTimeout = JRaftSettings.electionTimeout(1);
+
     DurableCluster(Path directory) {
         this.directory = directory;
     }
@@ -82,7 +85,7 @@ final class DurableCluster implements AutoCloseable {
                 member(id),
                 Stream.of(initial).map(DurableCluster::member).toList(),
                 files(id),
-                JRaftSettings.electionTimeout(1),
+                electionTimeout,
                 Duration.ofHours(1),
                 1_000_000);
         FatalErrorHandler fatal = new FatalErrorHandler() {

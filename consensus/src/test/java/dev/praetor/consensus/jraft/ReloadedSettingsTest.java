@@ -1,12 +1,17 @@
 package dev.praetor.consensus.jraft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.praetor.consensus.Commands;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.Submission;
+import dev.praetor.consensus.jraft.rpc.RaftMessage;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,6 +38,27 @@ class ReloadedSettingsTest {
 
             assertThat(consensus.leadership().term()).isEqualTo(term);
             assertThat(consensus.leadership().leading()).isTrue();
+        }
+    }
+
+    /** The heartbeat interval at the start is longer than the lowered timeout, so no leader could last with it. */
+    @Test
+    void loweringTheElectionTimeoutShortensTheHeartbeatInterval() {
+        try (DurableCluster cluster = new DurableCluster(directory)) {
+            cluster.electionTimeout = Duration.ofSeconds(12);
+            Stream.of("a", "b", "c").forEach(id -> cluster.start(id, "a", "b", "c"));
+            cluster.node("a").electionTimeout(JRaftSettings.electionTimeout(1));
+            cluster.elect("b");
+
+            Map<Long, Integer> heartbeatsByTerm = new ConcurrentHashMap<>();
+            cluster.loss = (from, _, kind, _) -> {
+                if (kind == RaftMessage.HEARTBEAT) {
+                    heartbeatsByTerm.merge(cluster.node(from).leadership().term(), 1, Integer::sum);
+                }
+                return false;
+            };
+            Stream.of("b", "c").forEach(id -> cluster.node(id).electionTimeout(JRaftSettings.electionTimeout(1)));
+            await().untilAsserted(() -> assertThat(heartbeatsByTerm.values()).anyMatch(count -> count >= 40));
         }
     }
 }

@@ -33,13 +33,6 @@ class StallMonitorTest {
     }
 
     @Test
-    void grantsNothingWhileTheTimeoutIsReloaded() {
-        monitor.start();
-        monitor.withoutAllowance(() -> assertThat(allowanceAfterStall()).isZero());
-        assertThat(monitor.allowanceMillis()).isEqualTo(2_300);
-    }
-
-    @Test
     void grantsNothingBeforeTheStartAndLeavesNoTimerAfterTheStop() {
         allowanceAfterStall();
         allowanceAfterStall();
