@@ -40,6 +40,7 @@ record MeshModule(MeshCertificates certificates, AgentMesh proxies) {
                 certificates,
                 time,
                 agent.metrics);
+        agent.lifecycle.onStop(Stop.LISTEN, proxies::stop);
 
         IntentionDefault intentions = agent.config.intentionDefault();
         if (agent.config.deniesMeshWithoutAcls()) {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Envoy drains a listener's connections when it changes, so a planned restart must change no listener. */
+/** Restarts a client agent or a sidecar while it carries traffic. */
 @Tag("slow")
 final class RestartTrafficTest {
 
@@ -24,6 +24,7 @@ final class RestartTrafficTest {
     @TempDir
     private Path directory;
 
+    /** Envoy drains a listener's connections when it changes. */
     @Test
     void plannedRestartChangesNoListenerOfASidecarOrGateway() throws IOException, InterruptedException {
         try (TestMesh mesh = new TestMesh(directory)) {
@@ -53,6 +54,45 @@ final class RestartTrafficTest {
                         .isEqualTo(before.get(proxy));
             }
         }
+    }
+
+    @Test
+    void sidecarsRestartWhileTheServersAreDown() throws IOException {
+        restartSidecarsDuringAnOutage(Executable.path());
+    }
+
+    @Test
+    void consulAlsoConfiguresSidecarsWhileTheServersAreDown() throws IOException {
+        restartSidecarsDuringAnOutage(TestMesh.consul());
+    }
+
+    private void restartSidecarsDuringAnOutage(String executable) throws IOException {
+        try (TestMesh mesh = new TestMesh(directory)) {
+            String acls = """
+                -hcl=acl { enabled = true, default_policy = "allow", tokens { initial_management = "root" } }\
+                """;
+            Node server = mesh.startAgent(executable, "server", "-dev", acls);
+            Node client = mesh.startAgent(
+                    executable, "client", "-retry-join=" + server.agent().lanAddress(), acls);
+            int application = mesh.startApplication();
+            int upstream = mesh.freePort();
+            mesh.register(client, "db", application, "");
+            mesh.register(
+                    client, "web", application, "{\"DestinationName\": \"db\", \"LocalBindPort\": " + upstream + "}");
+            List<Process> sidecars = startSidecars(mesh, client);
+            mesh.awaitStatus(upstream, "/", 200);
+
+            server.agent().process().destroyForcibly().onExit().join();
+            sidecars.forEach(TestMesh::stop);
+            startSidecars(mesh, client);
+            mesh.awaitStatus(upstream, "/", 200);
+        }
+    }
+
+    private static List<Process> startSidecars(TestMesh mesh, Node client) throws IOException {
+        return List.of(
+                mesh.startEnvoy(client, "-proxy-id=db-sidecar-proxy", "-token=root"),
+                mesh.startEnvoy(client, "-proxy-id=web-sidecar-proxy", "-token=root"));
     }
 
     /** Returns the proxies' admin ports, once they carry traffic. */

@@ -53,6 +53,7 @@ public final class AdsServer implements BidiStreamHandler {
         context = new AdsStream.Context(
                 agent,
                 new Graphs(agent, pool),
+                new IdleFeeds(),
                 new NameBudget(HeapShare.XDS_NAMES.bytes(), HeapShare.PENDING_XDS_NAMES.bytes()),
                 new DeniedProxies(),
                 new UpdateLimiter(updatesPerSecond, agent.clock(), agent.timers()),
@@ -87,6 +88,11 @@ public final class AdsServer implements BidiStreamHandler {
             stream.close();
         });
         return stream::receive;
+    }
+
+    /** Stops reading the inputs of proxies that have no stream, now and from now on. Idempotent. */
+    public void releaseIdleProxies() {
+        context.idleFeeds().close();
     }
 
     /** Starts moving streams above this server's share to other servers. New streams are never rejected. */

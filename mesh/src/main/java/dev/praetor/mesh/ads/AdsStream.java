@@ -35,6 +35,7 @@ final class AdsStream implements ProxyFeed.Listener, NameBudget.Holder {
     record Context(
             Environment agent,
             Graphs graphs,
+            IdleFeeds idleFeeds,
             NameBudget names,
             DeniedProxies denied,
             UpdateLimiter updates,
@@ -74,7 +75,8 @@ final class AdsStream implements ProxyFeed.Listener, NameBudget.Holder {
         this.connectedAt = now();
         this.startNanos = context.agent().clock().nanoTime();
         this.batching = new UpdateBatching(startNanos);
-        this.feed = new ProxyFeed(context.agent(), context.graphs(), responder.loop(), opening.token(), this);
+        this.feed = new ProxyFeed(
+                context.agent(), context.graphs(), context.idleFeeds(), responder.loop(), opening.token(), this);
     }
 
     /** Handles a request message. */
@@ -351,7 +353,7 @@ final class AdsStream implements ProxyFeed.Listener, NameBudget.Holder {
     void close() {
         closed = true;
         cancelDelay();
-        feed.close();
+        feed.detach();
         // A client that stops reading can keep this object reachable.
         delta = new DeltaState();
         context.names().release(this);

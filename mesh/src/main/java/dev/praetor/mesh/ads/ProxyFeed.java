@@ -25,7 +25,10 @@ import org.jspecify.annotations.Nullable;
  * Delivers a proxy's configuration for as long as the stream's token has {@code service:write} on the service behind
  * it. The token is resolved again before each delivery. Inputs are read with the registration's token, or with the
  * stream's if the registration has none or it was deleted. Leaf certificates are always read with the stream's
- * token, because the stream receives their keys. Confined to the connection's event loop.
+ * token, because the stream receives their keys.
+ *
+ * <p>The feed of one of this agent's own proxies outlives its stream as one of the {@link IdleFeeds}. That ends when the
+ * proxy reconnects or is deregistered, or when the token is rejected. Confined to the connection's event loop.
  */
 final class ProxyFeed {
 
@@ -46,9 +49,15 @@ final class ProxyFeed {
 
     private final Environment agent;
     private final Graphs graphs;
+    private final IdleFeeds idleFeeds;
     private final Executor loop;
     private final String token;
-    private final Listener listener;
+
+    /** Null while the feed is idle. */
+    private @Nullable Listener listener;
+
+    /** The proxy's ID while it is registered on this agent's node. */
+    private @Nullable String localId;
 
     private @Nullable ProxyKey proxy;
     private Watch registrationWatch = Watch.NONE;
@@ -81,9 +90,10 @@ final class ProxyFeed {
         }
     }
 
-    ProxyFeed(Environment agent, Graphs graphs, Executor loop, String token, Listener listener) {
+    ProxyFeed(Environment agent, Graphs graphs, IdleFeeds idleFeeds, Executor loop, String token, Listener listener) {
         this.agent = agent;
         this.graphs = graphs;
+        this.idleFeeds = idleFeeds;
         this.loop = loop;
         this.token = token;
         this.listener = listener;
@@ -113,6 +123,12 @@ final class ProxyFeed {
     }
 
     private void registered(Optional<Registration> found) {
+        if (closed || (found.isEmpty() && listener == null)) {
+            close();
+            return;
+        }
+        boolean isLocal = proxy != null && proxy.node().equalsIgnoreCase(agent.node());
+        localId = isLocal ? found.map(each -> each.service().id()).orElse(null) : null;
         if (found.isPresent() && !found.get().equals(registration)) {
             registration = found.get();
             authorize();
@@ -194,28 +210,50 @@ final class ProxyFeed {
                 new ProxyConfig.Of(proxy, new ProxyIdentity(current.service().kind(), current.identity()));
         if (previous == null || !previous.grants.equals(resolved) || !previous.key.equals(key)) {
             observation = new Observation(resolved, key);
+            if (previous == null && localId != null) {
+                idleFeeds.release(localId);
+            }
             if (previous != null) {
                 previous.watch.close();
-            } else {
+            } else if (listener != null) {
                 listener.authorized();
             }
-        } else if (result != null) {
+        } else if (result != null && listener != null) {
             listener.changed(result);
         }
     }
 
     private void deny(Throwable cause) {
         close();
-        listener.denied(RpcStatuses.of(cause));
+        if (listener != null) {
+            listener.denied(RpcStatuses.of(cause));
+        }
     }
 
-    /** Stops the feed. Idempotent. */
-    void close() {
+    /** Ends the events, because the stream has ended. Idempotent. */
+    void detach() {
+        if (listener != null) {
+            listener = null;
+            if (observation == null || localId == null || !idleFeeds.add(localId, this)) {
+                close();
+            }
+        }
+    }
+
+    /** Thread-safe. */
+    void closeLater() {
+        loop.execute(this::close);
+    }
+
+    private void close() {
         if (closed) {
             return;
         }
         closed = true;
         registrationWatch.close();
+        if (localId != null) {
+            idleFeeds.forget(localId, this);
+        }
         if (observation != null) {
             observation.watch.close();
             observation = null;

@@ -137,6 +137,14 @@ public final class AgentMesh {
                 granted);
     }
 
+    /** Prepares for the agent's stop, which then ends the streams. Idempotent. */
+    public void stop() {
+        AdsServer started = ads;
+        if (started != null) {
+            started.releaseIdleProxies();
+        }
+    }
+
     /** Records a connection to {@code ports.grpc_tls}, whether or not its handshake succeeds. */
     public void onTlsConnection() {
         tlsPortDialed = true;
