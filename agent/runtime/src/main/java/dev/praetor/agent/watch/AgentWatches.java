@@ -11,24 +11,36 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Runs the configured watches, each on a virtual thread. As in Consul, a running handler may finish after its watch
- * stops. Thread-safe.
+ * stops. After a reload, a watch with the same command waits for that handler, which could otherwise finish last and
+ * leave an old result in effect. Thread-safe.
  */
 public final class AgentWatches implements AutoCloseable {
 
     private static final Logger watchLog = LoggerFactory.getLogger("agent.watch.watch");
+
+    /** Bounds the wait for a handler from before a reload, so that a reload still revives a watch whose handler hangs. */
+    private static final Duration HANDOVER_TIMEOUT = Duration.ofMinutes(1);
+
+    /** A watch's thread, which ends only after its handler. */
+    private record Run(ConfiguredWatch watch, Thread thread) {}
 
     private final WatchSource source;
     private final HttpCaller caller;
     private final Map<String, String> environment;
 
     @GuardedBy("this")
-    private List<Thread> running = List.of();
+    private List<Run> running = List.of();
+
+    /** Replaced watches whose handlers may still be running. */
+    @GuardedBy("this")
+    private List<Run> stopping = List.of();
 
     @GuardedBy("this")
     private boolean closed;
@@ -45,23 +57,43 @@ public final class AgentWatches implements AutoCloseable {
     }
 
     /**
-     * Replaces the running watches, at startup and on reload. Each handler is invoked immediately with the current
-     * state.
+     * Replaces the running watches, at startup and on reload. Each handler is invoked with the current state, as soon as
+     * its earlier invocations have ended.
      */
     public synchronized void replace(List<ConfiguredWatch> watches) {
-        running.forEach(Thread::interrupt);
+        running.forEach(run -> run.thread().interrupt());
         if (closed) {
             return;
         }
+        List<Run> earlier = Stream.concat(stopping.stream(), running.stream())
+                .filter(run -> run.thread().isAlive())
+                .toList();
+        stopping = earlier;
         running = watches.stream()
-                .map(watch -> Thread.ofVirtual()
-                        .name("watch-" + watch.plan().request().type())
-                        .start(() -> run(watch)))
+                .map(watch -> new Run(
+                        watch,
+                        Thread.ofVirtual()
+                                .name("watch-" + watch.plan().request().type())
+                                .start(() -> run(watch, earlier))))
                 .toList();
     }
 
-    private void run(ConfiguredWatch watch) {
+    private static void awaitHandlers(ConfiguredWatch watch, List<Run> earlier) throws InterruptedException {
+        long deadline = System.nanoTime() + HANDOVER_TIMEOUT.toNanos();
+        for (Run run : earlier) {
+            if (watch.hasSameCommand(run.watch())
+                    && !run.thread().join(Duration.ofNanos(deadline - System.nanoTime()))) {
+                watchLog.atWarn()
+                        .addKeyValue("type", watch.plan().request().type())
+                        .log("A watch handler from before the reload is still running; starting the watch anyway");
+                return;
+            }
+        }
+    }
+
+    private void run(ConfiguredWatch watch, List<Run> earlier) {
         try {
+            awaitHandlers(watch, earlier);
             new WatchLoop(watch.plan(), source, handler(watch)).run();
         } catch (InterruptedException stopped) {
             // Stopped by a reload or shutdown.
@@ -114,7 +146,7 @@ public final class AgentWatches implements AutoCloseable {
     @Override
     public synchronized void close() {
         closed = true;
-        running.forEach(Thread::interrupt);
+        running.forEach(run -> run.thread().interrupt());
         running = List.of();
     }
 }

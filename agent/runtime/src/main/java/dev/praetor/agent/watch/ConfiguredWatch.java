@@ -3,6 +3,7 @@ package dev.praetor.agent.watch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -56,6 +57,11 @@ public record ConfiguredWatch(
             throw new WatchException("Watch type " + plan.request().type() + " is not allowed in agent config");
         }
         return withHandler(plan, warnings);
+    }
+
+    /** Returns whether both watches run the same command. An HTTP handler has none. */
+    boolean hasSameCommand(ConfiguredWatch other) {
+        return http == null && Objects.equals(script, other.script) && Objects.equals(arguments, other.arguments);
     }
 
     private static ConfiguredWatch withHandler(WatchPlan plan, Consumer<String> warnings) throws WatchException {

@@ -35,11 +35,17 @@ final class ScriptHandler {
     }
 
     /**
-     * Runs the command and waits for it. If this thread is interrupted, the process continues and its output is still
-     * logged.
+     * Runs the command and waits for it. If this thread is interrupted, the process continues, and the interruption is
+     * reported once it has exited.
      */
     void deliver(String index, byte[] result) throws InterruptedException {
-        Thread.ofVirtual().name("watch-handler").start(() -> run(index, result)).join();
+        Thread handler = Thread.ofVirtual().name("watch-handler").start(() -> run(index, result));
+        try {
+            handler.join();
+        } catch (InterruptedException stopped) {
+            handler.join();
+            throw stopped;
+        }
     }
 
     private void run(String index, byte[] result) {

@@ -141,6 +141,30 @@ class AgentWatchesTest {
     }
 
     @Test
+    void reloadsDoNotStartAHandlerThatIsStillRunning() throws Exception {
+        Path seen = directory.resolve("seen");
+        Path release = directory.resolve("release");
+        ConfiguredWatch slow = watch(Map.of(
+                "handler",
+                "exec >> '%s'; echo start; until [ -e '%s' ]; do sleep 0.05; done; echo end".formatted(seen, release)));
+        try {
+            watches.replace(List.of(slow));
+            await().untilAsserted(() -> assertThat(seen).hasContent("start\n"));
+
+            for (int reload = 0; reload < 3; reload++) {
+                // A watch with another command does not wait.
+                Path other = directory.resolve("other" + reload);
+                watches.replace(List.of(slow, watch(Map.of("args", List.of("touch", other.toString())))));
+                await().untilAsserted(() -> assertThat(other).exists());
+            }
+        } finally {
+            Files.createFile(release);
+        }
+
+        await().untilAsserted(() -> assertThat(seen).hasContent("start\nend\nstart\nend\n"));
+    }
+
+    @Test
     void callsTheHttpHandlerWithTheIndexHeader() throws Exception {
         BlockingQueue<String> requests = new LinkedBlockingQueue<>();
         try (ServerSocket server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
