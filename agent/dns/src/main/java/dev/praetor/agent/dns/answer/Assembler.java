@@ -64,10 +64,18 @@ public final class Assembler {
             length -= template.answerLength(order[i]);
         }
         boolean fits = expected <= 1 || length <= limits.bytes() - SPARE_BYTES;
-        if (expected <= limits.answers() && fits) {
+        if (expected <= answerLimit(template, limits) && fits) {
             return length > MAX_BYTES ? 0 : writeComplete(template, query, edns, options, expected, length);
         }
         return truncate(template, query, options, expected, opt);
+    }
+
+    /**
+     * Returns the maximum number of answer records. It covers a CNAME chain and its first address, because a stub resolver
+     * does not follow a chain that ends early.
+     */
+    private static int answerLimit(Template template, Limits limits) {
+        return limits.answers() == 0 ? 0 : Math.max(limits.answers(), template.chainLength());
     }
 
     /** Chooses the order of the answer records. */
@@ -125,7 +133,7 @@ public final class Assembler {
 
     private int truncate(Template template, Query query, ResponseOptions options, int expected, int opt) {
         Limits limits = options.limits();
-        int retained = Math.min(expected, limits.answers());
+        int retained = Math.min(expected, answerLimit(template, limits));
         boolean uncompressed = limits.uncompressed() && retained < expected;
         int length = template.questionEnd() + template.authorityEnd() - template.answersEnd();
         int start = template.questionEnd();
@@ -158,7 +166,9 @@ public final class Assembler {
                 glue++;
             }
         }
-        writeHeader(template, query, options, options.truncationFlag() && fitting < expected ? Flags.TRUNCATED : 0);
+        boolean brokenChain = fitting < Math.min(retained, template.chainLength());
+        boolean truncated = brokenChain || (options.truncationFlag() && fitting < expected);
+        writeHeader(template, query, options, truncated ? Flags.TRUNCATED : 0);
         putShort(6, fitting);
         putShort(8, template.authorities());
         putShort(10, glue);

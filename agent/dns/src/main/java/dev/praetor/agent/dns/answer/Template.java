@@ -37,7 +37,7 @@ public final class Template {
 
     private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
 
-    private static final int HEADER_BYTES = 32;
+    private static final int HEADER_BYTES = 34;
     private static final int ANSWER_BYTES = 12;
     private static final int ADDITIONAL_BYTES = 6;
     private static final int PATCH_BYTES = 8;
@@ -135,6 +135,19 @@ public final class Template {
 
     int answerLength(int answer) {
         return answerStart(answer + 1) - answerStart(answer);
+    }
+
+    /** Returns the number of answers up to the first record after a leading CNAME chain, or 0 without such a record. */
+    int chainLength() {
+        return word(32);
+    }
+
+    private static int chainLength(List<ResourceRecord> answers) {
+        int aliases = 0;
+        while (aliases < answers.size() && answers.get(aliases).type() == RecordTypes.CNAME) {
+            aliases++;
+        }
+        return aliases == 0 || aliases == answers.size() ? 0 : aliases + 1;
     }
 
     int answerUncompressedLength(int answer) {
@@ -256,6 +269,7 @@ public final class Template {
         INT.set(out, 20, questionEnd);
         INT.set(out, 24, answersEnd);
         INT.set(out, 28, authorityEnd);
+        word(out, 32, chainLength(draft.answers()));
         int at = HEADER_BYTES;
         int uncompressed = questionEnd;
         for (int i = 0; i < answerStarts.length; i++) {

@@ -12,8 +12,12 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.xbill.DNS.ARecord;
+import org.xbill.DNS.CNAMERecord;
+import org.xbill.DNS.DClass;
 import org.xbill.DNS.Flags;
 import org.xbill.DNS.Message;
+import org.xbill.DNS.Name;
 import org.xbill.DNS.OPTRecord;
 import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Section;
@@ -220,6 +224,54 @@ final class RecursorsTest {
             assertThat(recursor.queries)
                     .extracting(forwarded -> forwarded.getQuestion().getType())
                     .containsExactly(Type.A, Type.AAAA, Type.A);
+        }
+    }
+
+    /** Responds with a chain of CNAME records through the given names, and the address of the last. */
+    private static FakeRecursor.Behavior chain(List<String> names) {
+        return (query, tcp) -> {
+            Message answer = FakeRecursor.answer(query, Rcode.NOERROR);
+            Name owner = query.getQuestion().getName();
+            for (String name : names) {
+                Name target = Name.fromString(name, Name.root);
+                answer.addRecord(new CNAMERecord(owner, DClass.IN, 77, target), Section.ANSWER);
+                owner = target;
+            }
+            answer.addRecord(new ARecord(owner, DClass.IN, 77, new byte[] {10, 0, 0, 7}), Section.ANSWER);
+            return List.of(answer.toWire());
+        };
+    }
+
+    @Test
+    void udpAnswerLimitDoesNotCutTheAddressOffACnameChain() throws Exception {
+        try (FakeRecursor recursor =
+                        new FakeRecursor(chain(List.of("a.cdn.example", "b.cdn.example", "c.cdn.example")));
+                TestDns dns = TestDns.with(config("", recursor))) {
+            dns.catalog.add("web", dns.catalog.node("alias", "host.example.net"), "", 80);
+            for (String name : List.of("web.service.consul", "alias.node.consul")) {
+                Message answer = dns.queryUdp(name, Type.A);
+                assertThat(TestDns.answers(answer))
+                        .hasSize(5)
+                        .last()
+                        .asString()
+                        .matches("c.cdn.example. .* A 10.0.0.7");
+                assertThat(answer.getHeader().getFlag(Flags.TC)).isFalse();
+            }
+        }
+    }
+
+    @Test
+    void setsTcIfACnameChainDoesNotFit() throws Exception {
+        List<String> names = Stream.of("a", "b", "c", "d", "e")
+                .map(letter -> letter.repeat(63) + ".example")
+                .toList();
+        try (FakeRecursor recursor = new FakeRecursor(chain(names));
+                TestDns dns = TestDns.with(config("", recursor))) {
+            String service = "w".repeat(63);
+            dns.catalog.add(service, dns.catalog.node("alias", "host.example.net"), "", 80);
+            String name = service + ".service.consul";
+            assertThat(dns.queryUdp(name, Type.A).getHeader().getFlag(Flags.TC)).isTrue();
+            assertThat(TestDns.answers(dns.queryTcp(name, Type.A))).hasSize(7);
         }
     }
 
