@@ -170,9 +170,13 @@ final class Explainer {
                     CERTIFICATES, BROKEN, "The CA has no active root.", "Look for CA errors in the leader's log.");
         }
         String date = root.notAfter().atOffset(ZoneOffset.UTC).toLocalDate().toString();
-        String rotate = "Rotate the root with praetor connect ca set-config.";
+        String rotate = "Put a new CA configuration in a file, and run praetor connect ca set-config -config-file FILE";
         if (!root.notAfter().isAfter(now)) {
-            return new ConnectionStep(CERTIFICATES, BROKEN, "The CA root expired on " + date + ".", rotate);
+            return new ConnectionStep(
+                    CERTIFICATES,
+                    BROKEN,
+                    "The CA root expired on " + date + ".",
+                    rotate + " -force-without-cross-signing");
         }
         return root.notAfter().isBefore(now.plus(EXPIRY_WARNING))
                 ? new ConnectionStep(CERTIFICATES, WARNING, "The CA root expires on " + date + ".", rotate)

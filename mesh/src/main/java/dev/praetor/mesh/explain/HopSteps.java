@@ -98,17 +98,26 @@ final class HopSteps {
                     : new ConnectionStep(
                             PEERING, UNKNOWN, "Cannot read the peering " + peer + ": " + lookup.error(), "");
         }
-        String establish = "Generate a token in the peer, then run praetor peering establish -name "
-                + Phrases.shell(peer) + " -peering-token TOKEN";
+        String establish = "a token in the peer, and run praetor peering establish -name " + Phrases.shell(peer)
+                + " -peering-token TOKEN";
         if (found.isEmpty()) {
-            return new ConnectionStep(PEERING, BROKEN, "There is no peering named " + peer + ".", establish);
+            return new ConnectionStep(
+                    PEERING, BROKEN, "There is no peering named " + peer + ".", "Generate " + establish);
         }
+        String replace = "Once it is gone, generate " + establish;
         String state = found.get().state();
         String detail = "The peering " + peer + " is " + state.toLowerCase(Locale.ROOT) + ".";
         String inspect = "praetor peering read -name " + Phrases.shell(peer);
         return switch (state) {
             case Peering.ACTIVE -> new ConnectionStep(PEERING, OK, detail, "");
-            case Peering.DELETING, Peering.TERMINATED -> new ConnectionStep(PEERING, BROKEN, detail, establish);
+            case Peering.DELETING -> new ConnectionStep(PEERING, BROKEN, detail, replace);
+            // A peering that this cluster has accepted cannot be replaced by one that it dials.
+            case Peering.TERMINATED ->
+                new ConnectionStep(
+                        PEERING,
+                        BROKEN,
+                        detail,
+                        "Run praetor peering delete -name " + Phrases.shell(peer) + ". " + replace);
             // Traffic does not need the stream once the service has been imported.
             default -> new ConnectionStep(PEERING, WARNING, detail + " Imported services are not updated.", inspect);
         };

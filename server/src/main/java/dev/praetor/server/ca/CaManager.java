@@ -368,7 +368,8 @@ final class CaManager {
         if (expiry.rootLevel() != null) {
             LOG.atLevel(expiry.rootLevel())
                     .addKeyValue("expires", expiry.root())
-                    .log("the mesh CA's root certificate is about to expire; rotate it with 'connect ca set-config'");
+                    .log("the mesh CA's root certificate is about to expire; rotate it with: praetor connect ca"
+                            + " set-config -config-file FILE");
         }
         // A short-lived intermediate is always close to expiry, so warn only if its renewal is overdue.
         Certificate signing = working.signer().certificate();

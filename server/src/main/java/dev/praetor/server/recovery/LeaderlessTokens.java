@@ -42,7 +42,16 @@ record LeaderlessTokens(ServerContext context, boolean migrating) {
                                         () -> state, context.clock(), context.datacenter(), acl.allowByDefault())
                                 .of(token)));
         // A secondary datacenter may not replicate tokens.
-        return context.isPrimaryDatacenter() ? logged : logged.otherwise(_ -> resolve(token));
+        return logged.otherwise(cause -> context.isPrimaryDatacenter() ? Reply.failed(explain(cause)) : resolve(token));
+    }
+
+    /** A server without a Raft configuration has no tokens, so "ACL not found" would blame a valid one. */
+    private Throwable explain(Throwable cause) {
+        boolean hasJoined = migrating || !context.consensus().members().isEmpty();
+        return hasJoined || ErrorCode.of(cause) != ErrorCode.TOKEN_NOT_FOUND
+                ? cause
+                : new RpcException("this server has not joined a cluster, so it has no tokens yet; start the other"
+                        + " servers, and check that this one can reach an address in retry_join");
     }
 
     /** A standby's log has no tokens, or an old copy of Consul's. */

@@ -73,7 +73,8 @@ record ListingExplainer(
         if (isFailed() && instance == null) {
             return new Removal(
                     Removal.FORCE_LEAVE,
-                    "This marks the agent as left, which deregisters the node with its services and checks.",
+                    "This marks the agent as left, which deregisters the node with its services and checks. A node"
+                            + " from init or join is also revoked, and would have to join again.",
                     // The force-leave command reaches only the datacenter of the agent that receives it.
                     RemoveCommand.of(datacenter, node, ""));
         }

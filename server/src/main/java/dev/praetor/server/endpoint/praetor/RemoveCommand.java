@@ -8,7 +8,7 @@ import java.util.Map;
 
 /**
  * Builds commands that permanently remove a node or service. They name the datacenter, so they can be sent to an agent
- * in any datacenter, and they take the token and the agent's address from the environment. Pure.
+ * in any datacenter, and they take the token, the agent's address and its CA from the CLI's variables. Pure.
  */
 final class RemoveCommand {
 
@@ -25,7 +25,8 @@ final class RemoveCommand {
         JsonWriter json = new JsonWriter();
         json.any(Map.of("Node", node));
         // The shell's built-in echo keeps the token out of process arguments, which other users can read.
-        return "echo \"X-Consul-Token: $CONSUL_HTTP_TOKEN\" | curl -X PUT -H @- -d "
+        return "echo \"X-Consul-Token: $(cat \"$CONSUL_HTTP_TOKEN_FILE\" 2>/dev/null || echo \"$CONSUL_HTTP_TOKEN\")\""
+                + " | CURL_CA_BUNDLE=\"${CONSUL_CACERT:-$CURL_CA_BUNDLE}\" curl -X PUT -H @- -d "
                 + ShellWord.of(new String(json.toByteArray(), StandardCharsets.UTF_8))
                 + " \"${CONSUL_HTTP_ADDR:-127.0.0.1:8500}/v1/praetor/remove?dc="
                 + URLEncoder.encode(datacenter, StandardCharsets.UTF_8) + "\"";
