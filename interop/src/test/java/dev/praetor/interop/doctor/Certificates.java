@@ -28,12 +28,22 @@ final class Certificates {
     }
 
     static void server(Path file, Path ca, int days) throws IOException {
+        server(file, ca, terms(days));
+    }
+
+    /** Unlike the others, this certificate becomes valid tomorrow. */
+    static void postdatedServer(Path file, Path ca) throws IOException {
+        Instant tomorrow = Instant.now().plus(Duration.ofDays(1));
+        server(file, ca, new Issuer.Terms(BigInteger.ONE, tomorrow, tomorrow.plus(Duration.ofDays(90))));
+    }
+
+    private static void server(Path file, Path ca, Issuer.Terms terms) throws IOException {
         SigningKey key = SigningKey.generate(KeySpec.DEFAULT);
         Issuer issuer =
                 Issuer.of(Certificate.parse(Files.readString(ca)), SigningKey.parse(Files.readString(keyOf(ca))));
         SubjectNames names =
                 new SubjectNames(List.of(), List.of("server.dc1.consul"), List.of(InetAddress.getLoopbackAddress()));
-        write(file, issuer.leaf(key.publicKey(), names, terms(days)), key);
+        write(file, issuer.leaf(key.publicKey(), names, terms), key);
     }
 
     static Path keyOf(Path certificate) {

@@ -1,6 +1,7 @@
 package dev.praetor.interop.doctor;
 
 import static dev.praetor.interop.doctor.Doctor.eventually;
+import static dev.praetor.interop.doctor.Node.HANG;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -14,12 +15,9 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -37,7 +35,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Hangs and damages the disks of three servers. The scenarios share the cluster, so their order matters. */
 @Tag("slow")
 final class DiskDoctorTest {
-    private static final long HANG = -1;
     private static final long SLOW_MICROS = 1_000_000;
 
     private final List<Node> servers = new ArrayList<>();
@@ -46,19 +43,18 @@ final class DiskDoctorTest {
     @TempDir
     private Path directory;
 
-    private Path library;
+    private FaultLibrary library;
 
     @BeforeEach
     void start() throws IOException {
         ExternalProgram.require("cc");
-        library = FaultLibrary.compile(directory).orElseThrow().file();
+        library = FaultLibrary.compile(directory).orElseThrow();
         for (int number = 1; number <= 3; number++) {
             Node server = new Node(directory, "s" + number, "127.0.0." + number).configure("role", """
                 acl { tokens { agent_recovery = "recovery" } }
                 performance { raft_multiplier = 5 }
                 telemetry { prometheus_retention_time = "1h", disable_hostname = true }
                 """);
-            Files.write(server.file("faults"), new byte[4096]);
             servers.add(server);
             launch(number == 1 ? server.init() : server.joinAsServer(servers.getFirst()));
         }
@@ -96,7 +92,7 @@ final class DiskDoctorTest {
                 .orElseThrow();
         CompletableFuture<?> watch = CompletableFuture.runAsync(
                 () -> get(hung, "/v1/kv/quiet?stale&index=" + index + "000"), Thread::startVirtualThread);
-        delaySyncs(hung, HANG);
+        hung.delaySyncs(HANG);
         other.doctor().prepare("kv", "put", "key", "first");
         Fix fix = other.doctor().finds(Problem.DISK_STALLED, "Check the disk");
         awaitTolerance(other, 0);
@@ -111,7 +107,7 @@ final class DiskDoctorTest {
         hung.doctor().finds(Problem.DISK_STALLED, "Check the disk");
         awaitGauge(hung, "stalled");
 
-        delaySyncs(hung, 0);
+        hung.delaySyncs(0);
         fix.clears();
         awaitTolerance(hung, 1);
     }
@@ -120,7 +116,7 @@ final class DiskDoctorTest {
         Node leader = leader();
         int logged = process(leader).log().length();
         for (Node server : servers) {
-            delaySyncs(server, HANG);
+            server.delaySyncs(HANG);
         }
         CompletableFuture<?> write = CompletableFuture.runAsync(
                 () -> leader.doctor().prepare("kv", "put", "key", "third"), Thread::startVirtualThread);
@@ -133,7 +129,7 @@ final class DiskDoctorTest {
         assertThat(process(leader).log().substring(logged)).doesNotContain("transferring leadership");
         assertThat(get(after(leader), "/v1/kv/key?raw&stale").body()).isEqualTo("second");
         for (Node server : servers) {
-            delaySyncs(server, 0);
+            server.delaySyncs(0);
         }
         write.join();
         stuck.clears();
@@ -145,7 +141,7 @@ final class DiskDoctorTest {
         Node leader = leader();
         int logged = process(leader).log().length();
         for (Node server : servers) {
-            delaySyncs(server, server.equals(leader) ? HANG : SLOW_MICROS);
+            server.delaySyncs(server.equals(leader) ? HANG : SLOW_MICROS);
         }
         leader.doctor().prepare("kv", "put", "key", "slow");
         eventually(() -> assertThat(leader.doctor()
@@ -155,10 +151,10 @@ final class DiskDoctorTest {
         assertThat(process(leader).log().substring(logged)).doesNotContain("transferring leadership");
 
         // No further write tells the followers that their disks have recovered.
-        delaySyncs(after(leader), 0);
-        delaySyncs(after(after(leader)), 0);
+        after(leader).delaySyncs(0);
+        after(after(leader)).delaySyncs(0);
         eventually(() -> assertThat(leader()).isNotSameAs(leader));
-        delaySyncs(leader, 0);
+        leader.delaySyncs(0);
         awaitTolerance(leader, 1);
     }
 
@@ -196,25 +192,8 @@ final class DiskDoctorTest {
         fix.clears();
     }
 
-    private void launch(Node server) {
-        processes.put(
-                server,
-                TestAgent.launch(
-                        directory,
-                        List.of(server.configFlag()),
-                        Map.of(
-                                "LD_PRELOAD", library.toString(),
-                                "PRAETOR_FAULT_CONTROL", server.file("faults").toString(),
-                                "PRAETOR_FAULT_DIRECTORY", server.file("data").toString())));
-    }
-
-    /** Sets the first control word of {@code faults.c}. */
-    private static void delaySyncs(Node server, long micros) throws IOException {
-        byte[] word = ByteBuffer.allocate(Long.BYTES)
-                .order(ByteOrder.nativeOrder())
-                .putLong(micros)
-                .array();
-        Files.write(server.file("faults"), word, StandardOpenOption.WRITE);
+    private void launch(Node server) throws IOException {
+        processes.put(server, server.launch(library));
     }
 
     private TestAgent process(Node server) {

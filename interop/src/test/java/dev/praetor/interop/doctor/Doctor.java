@@ -52,6 +52,11 @@ public record Doctor(Map<String, String> environment) {
      * @param values replace placeholders such as {@code FILE}, in order
      */
     ExternalProgram.Result follow(String message, String start, Object... values) {
+        return run(printed(message, start, values).split(" "));
+    }
+
+    /** Returns the arguments that {@link #follow} runs. */
+    static String printed(String message, String start, Object... values) {
         Matcher printed = Pattern.compile("(?m)praetor (" + Pattern.quote(start) + ".*?)(?=[\"`\\\\;)]|\\. |\\.?$)")
                 .matcher(message);
         assertThat(printed.find()).as("%s in %s", start, message).isTrue();
@@ -59,7 +64,7 @@ public record Doctor(Map<String, String> environment) {
         for (Object value : values) {
             command = fill(command, value);
         }
-        return run(command.split(" "));
+        return command;
     }
 
     private static String fill(String command, Object value) {
@@ -80,6 +85,16 @@ public record Doctor(Map<String, String> environment) {
         AtomicReference<String> output = new AtomicReference<>("");
         eventually(() -> output.set(run(arguments).assertSuccess()));
         return String.valueOf(output.get()).strip();
+    }
+
+    /** Repeats a command until it prints a text, with any exit code, and returns that output. */
+    String awaitOutput(String text, String... arguments) {
+        AtomicReference<String> output = new AtomicReference<>("");
+        eventually(() -> {
+            output.set(run(arguments).output());
+            assertThat(output.get()).contains(text);
+        });
+        return String.valueOf(output.get());
     }
 
     /** Returns the report, after checking that the exit code matches its first entry. */
@@ -160,6 +175,12 @@ public record Doctor(Map<String, String> environment) {
         /** Like {@link #runWith}, for a command that prints a plan and asks for {@code -yes}. */
         String confirmWith(Object value) {
             return doctor.confirm(doctor.run(fill(commands.remove(), value).split(" ")));
+        }
+
+        /** Drops the next command, if it is an alternative to the step that the test takes. */
+        Fix skip() {
+            commands.remove();
+            return this;
         }
 
         /** Waits until the problem is gone. A leader must be known, because its loss would only hide the problem. */

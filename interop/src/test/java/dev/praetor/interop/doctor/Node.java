@@ -22,14 +22,18 @@ import dev.praetor.base.time.Time;
 import dev.praetor.build.Ports;
 import dev.praetor.interop.agent.Executable;
 import dev.praetor.interop.agent.TestAgent;
+import dev.praetor.interop.fault.cluster.FaultLibrary;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +48,9 @@ import org.jspecify.annotations.Nullable;
  * by one thread at a time.
  */
 final class Node implements AutoCloseable {
+    /** The delay of a sync that never returns. */
+    static final long HANG = -1;
+
     private static final List<String> PORTS =
             List.of("http", "https", "server", "serf_lan", "serf_wan", "dns", "grpc_tls");
 
@@ -86,6 +93,11 @@ final class Node implements AutoCloseable {
         return ports.get(PORTS.indexOf(kind));
     }
 
+    /** Returns the address of a port for cluster traffic. */
+    String address(String kind) {
+        return address + ":" + port(kind);
+    }
+
     Path file(String name) {
         return directory.resolve(name);
     }
@@ -101,11 +113,11 @@ final class Node implements AutoCloseable {
     }
 
     Node retryJoin(Node other) throws IOException {
-        return configure("join", "retry_join = [\"%s:%d\"]".formatted(other.address, other.port("serf_lan")));
+        return configure("join", "retry_join = [\"%s\"]".formatted(other.address("serf_lan")));
     }
 
     Node retryJoinServerPort(Node other) throws IOException {
-        return configure("join", "retry_join = [\"%s:%d\"]".formatted(other.address, other.port("server")));
+        return configure("join", "retry_join = [\"%s\"]".formatted(other.address("server")));
     }
 
     Node dev() {
@@ -164,13 +176,15 @@ final class Node implements AutoCloseable {
 
     /** Returns the status of the response. */
     int put(String path, String body) {
+        return send("PUT", path, body).statusCode();
+    }
+
+    HttpResponse<String> send(String method, String path, String body) {
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port("http") + path))
                 .header("X-Consul-Token", token)
-                .PUT(HttpRequest.BodyPublishers.ofString(body))
+                .method(method, HttpRequest.BodyPublishers.ofString(body))
                 .build();
-        return HTTP.sendAsync(request, HttpResponse.BodyHandlers.discarding())
-                .join()
-                .statusCode();
+        return HTTP.sendAsync(request, HttpResponse.BodyHandlers.ofString()).join();
     }
 
     String metrics() {
@@ -214,8 +228,34 @@ final class Node implements AutoCloseable {
 
     /** Starts the agent as a process of the packaged binary instead. */
     TestAgent launch() {
+        return launch(Executable.path());
+    }
+
+    TestAgent launch(String executable) {
         close();
-        return TestAgent.launch(Executable.path(), requireNonNull(directory.getParent()), List.of(configFlag()));
+        return TestAgent.launch(executable, requireNonNull(directory.getParent()), List.of(configFlag()));
+    }
+
+    /** Starts a process whose disk {@link #delaySyncs} controls. */
+    TestAgent launch(FaultLibrary faults) throws IOException {
+        close();
+        Files.write(file("faults"), new byte[4096]);
+        return TestAgent.launch(
+                requireNonNull(directory.getParent()),
+                List.of(configFlag()),
+                Map.of(
+                        "LD_PRELOAD", faults.file().toString(),
+                        "PRAETOR_FAULT_CONTROL", file("faults").toString(),
+                        "PRAETOR_FAULT_DIRECTORY", file("data").toString()));
+    }
+
+    /** Sets the first control word of {@code faults.c}. */
+    void delaySyncs(long micros) throws IOException {
+        byte[] word = ByteBuffer.allocate(Long.BYTES)
+                .order(ByteOrder.nativeOrder())
+                .putLong(micros)
+                .array();
+        Files.write(file("faults"), word, StandardOpenOption.WRITE);
     }
 
     /** Starts a process that must fail, and returns its output. */

@@ -334,7 +334,7 @@ final class SingleServerDoctorTest {
     @Test
     @Cures({Problem.PROXY_DISCONNECTED, Problem.PROXY_DENIED, Problem.PROXY_OUTDATED})
     void proxy() throws Exception {
-        String envoy = EnvoyBinary.path();
+        EnvoyBinary.path();
         List<Integer> ports = Ports.free(3);
         try (Node server = server()) {
             Doctor doctor = server.configure(
@@ -361,10 +361,9 @@ final class SingleServerDoctorTest {
             // An Envoy that rejects the certificate hangs up during the handshake.
             new Socket(InetAddress.getLoopbackAddress(), server.port("grpc_tls")).close();
             Fix proxy = doctor.finds(Problem.PROXY_DISCONNECTED, "-proxy-id web-proxy");
-            // Without -bootstrap, the command would replace this process with Envoy.
             String admin = "-admin-bind=127.0.0.1:" + ports.get(2);
             Fix denied;
-            try (var _ = startEnvoy(envoy, proxy.run("-bootstrap", admin, "-token=" + NARROW))) {
+            try (var _ = Envoy.start(directory, proxy.run("-bootstrap", admin, "-token=" + NARROW))) {
                 proxy.clears();
                 doctor.prepare("acl", "token", "delete", "-accessor-id=" + ACCESSOR);
                 denied = doctor.finds(Problem.PROXY_DENIED, "-proxy-id web-proxy");
@@ -372,7 +371,7 @@ final class SingleServerDoctorTest {
                         .contains("its token was rejected", "ACL not found");
                 assertThat(server.metrics()).contains("xds_server_denied 1");
             }
-            try (var _ = startEnvoy(envoy, denied.run("-bootstrap", admin, "-token=" + server.token()))) {
+            try (var _ = Envoy.start(directory, denied.run("-bootstrap", admin, "-token=" + server.token()))) {
                 denied.clears();
 
                 doctor.prepare(
@@ -412,16 +411,6 @@ final class SingleServerDoctorTest {
             failing.clears();
             doctor.prepare("config", "read", "-kind=service-router", "-name=web");
         }
-    }
-
-    private AutoCloseable startEnvoy(String binary, String bootstrap) throws IOException {
-        Path file = Files.writeString(directory.resolve("envoy.json"), bootstrap);
-        Process process = new ProcessBuilder(
-                        binary, "-c", file.toString(), "--disable-hot-restart", "--concurrency", "1")
-                .redirectErrorStream(true)
-                .redirectOutput(directory.resolve("envoy.log").toFile())
-                .start();
-        return () -> process.destroyForcibly().waitFor();
     }
 
     @Test

@@ -15,8 +15,10 @@ import java.util.Map;
  */
 public record Release(String name, String executable) {
 
-    /** The latest release. Update it after each release. */
+    /** The latest release. Update it and the next constant after each release. */
     private static final String PREVIOUS = "107be3b";
+
+    private static final String BEFORE_PREVIOUS = "dc5ffad";
 
     private static final Duration BUILD_TIMEOUT = Duration.ofMinutes(15);
 
@@ -33,6 +35,11 @@ public record Release(String name, String executable) {
      */
     public static Release previous(Path workingDirectory) {
         return build(System.getProperty("praetor.upgrade.from", PREVIOUS), workingDirectory);
+    }
+
+    /** Like {@link #previous}, for the newest release whose servers the current one refuses. */
+    public static Release beforePrevious(Path workingDirectory) {
+        return build(BEFORE_PREVIOUS, workingDirectory);
     }
 
     private static Release build(String commit, Path workingDirectory) {
