@@ -110,14 +110,13 @@ final class ClientRemediesTest extends RemedyScenarios {
     private void checkWithADeletedToken(Node client, TestAgent process) {
         String accessor = UUID.randomUUID().toString();
         String register = "/v1/agent/check/register";
-        String check =
-                "{\"Name\": \"disk\", \"ServiceID\": \"web\", \"TTL\": \"1h\", \"Status\": \"passing\", \"Notes\":"
-                        + " \"%s\"}";
-        client.useToken(nodeToken("-service-identity=web", "-accessor=" + accessor));
+        String check = "{\"Name\": \"disk\", \"TTL\": \"2s\", \"Status\": \"passing\", \"Notes\":" + " \"%s\"}";
+        client.useToken(nodeToken("-accessor=" + accessor));
         eventually(
                 () -> assertThat(client.put(register, check.formatted("first"))).isEqualTo(200));
         eventually(() -> assertThat(s1.get("/v1/health/node/c1").join()).contains("first"));
         doctor.prepare("acl", "token", "delete", "-accessor-id=" + accessor);
+        // This update is written with the caller's token, but the expiry that follows needs the check's own.
         client.useToken(s1.token()).put("/v1/agent/check/warn/disk", "");
         eventually(() -> assertThat(process.log()).contains("Register the check again with a valid token"));
 
