@@ -106,9 +106,15 @@ final class UpgradeRemediesTest extends RemedyScenarios {
         try (TestAgent _ = client.launch(old.executable())) {
             eventually(() -> assertThat(doctor.run("members").output()).containsPattern("renamed .* alive"));
             assertHasData(client);
+            // The upgraded agent reads its name from this file, which is flushed in the background.
+            eventually(() -> assertThat(client.file("data/serf/local.snapshot"))
+                    .content()
+                    .contains("renamed"));
         }
         String warning = logUntil(client, "Remove the node and join it again with -node");
         client.start();
+        // Only an upgraded agent tells the servers whose certificate it uses.
+        eventually(() -> assertThat(doctor.prepare("members", "-detailed")).doesNotContain("=0.7."));
         doctor.awaitOutput("stop that agent first", "force-leave", "-prune", "c1");
         client.close();
         doctor.prepare("force-leave", "-prune", "c1");
