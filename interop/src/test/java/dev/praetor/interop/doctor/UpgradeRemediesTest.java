@@ -112,9 +112,10 @@ final class UpgradeRemediesTest extends RemedyScenarios {
                     .contains("renamed"));
         }
         String warning = logUntil(client, "Remove the node and join it again with -node");
+        // Only an upgraded agent tells the servers whose certificate it uses, so they must see it return.
+        eventually(() -> assertThat(doctor.run("members").output()).containsPattern("renamed .* failed"));
         client.start();
-        // Only an upgraded agent tells the servers whose certificate it uses.
-        eventually(() -> assertThat(doctor.prepare("members", "-detailed")).doesNotContain("=0.7."));
+        eventually(() -> assertThat(doctor.run("members").output()).containsPattern("renamed .* alive"));
         doctor.awaitOutput("stop that agent first", "force-leave", "-prune", "c1");
         client.close();
         doctor.prepare("force-leave", "-prune", "c1");
