@@ -40,7 +40,7 @@ stop() {
 case $* in
     'enable praetor') ;;
     'start praetor' | 'enable --now praetor') start ;;
-    'stop praetor') stop KillSignal ;;
+    'stop praetor' | 'disable --now praetor') stop KillSignal ;;
     'restart praetor') stop RestartKillSignal; start ;;
     'reload praetor') MAINPID=$(cat /run/praetor.pid) sh -c "$(setting ExecReload)" ;;
     *) echo "systemctl $*: not supported on a test machine" >&2; exit 1 ;;
