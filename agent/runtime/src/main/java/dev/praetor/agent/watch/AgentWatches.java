@@ -65,17 +65,21 @@ public final class AgentWatches implements AutoCloseable {
         if (closed) {
             return;
         }
-        List<Run> earlier = Stream.concat(stopping.stream(), running.stream())
+        stopping = Stream.concat(stopping.stream(), running.stream())
                 .filter(run -> run.thread().isAlive())
                 .toList();
-        stopping = earlier;
         running = watches.stream()
                 .map(watch -> new Run(
                         watch,
                         Thread.ofVirtual()
                                 .name("watch-" + watch.plan().request().type())
-                                .start(() -> run(watch, earlier))))
+                                .start(() -> run(watch))))
                 .toList();
+    }
+
+    /** A thread's task must not capture this list, or each reload's threads would keep all earlier ones in memory. */
+    private synchronized List<Run> stopping() {
+        return stopping;
     }
 
     private static void awaitHandlers(ConfiguredWatch watch, List<Run> earlier) throws InterruptedException {
@@ -91,9 +95,9 @@ public final class AgentWatches implements AutoCloseable {
         }
     }
 
-    private void run(ConfiguredWatch watch, List<Run> earlier) {
+    private void run(ConfiguredWatch watch) {
         try {
-            awaitHandlers(watch, earlier);
+            awaitHandlers(watch, stopping());
             new WatchLoop(watch.plan(), source, handler(watch)).run();
         } catch (InterruptedException stopped) {
             // Stopped by a reload or shutdown.
