@@ -10,61 +10,54 @@ import dev.praetor.cli.command.GroupCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Generates the command reference from the help texts. */
+/** Generates the list of commands from the help texts, and checks that those describe each flag. */
 final class CommandsPageTest {
 
     private static final String PAGE = "docs/reference/commands.md";
-    private static final Pattern SECOND_FORM = Pattern.compile("\\s+Only in Praetor:\\n\\n(?= +Usage:)");
+    private static final Pattern USAGE = Pattern.compile("(?m)^ *Usage: praetor (.+)$");
     private static final Pattern OPTIONS = Pattern.compile("(?m)^(?:HTTP API|Command) Options$");
-    private static final Pattern FLAG = Pattern.compile("(?m)^( {2}| {4})(-[\\w-]+)(=<.+>)?((?:\\n {5}.*)+)");
+    private static final Pattern FLAG = Pattern.compile("(?m)^(?: {2}| {4})(-[\\w-]+(?:=<.+>)?)$((?:\\n {5}.*)*)");
 
     /** Matches a flag, or a word that Markdown would interpret. */
     private static final Pattern CODE =
             Pattern.compile("(?<![^ (])-[a-z][\\w-]*(?:=\\w+)?|\\S*[<*$\\[]\\S*(?<![.,;)])");
 
-    private record Option(String name, String value, String description) {}
-
-    private static final String EXTENSION = " Not in Consul.";
-    private static final Option FORMAT =
-            new Option("-format", "=<string>", "Output format: pretty or json. (default \"pretty\")");
-    private static final Option META =
-            new Option("-meta", "", "Also shows an ACL object's Raft indexes, and its hash if it has one.");
-    private static final Pattern META_DESCRIPTION = Pattern.compile("Also shows .*Raft indexes\\.");
-
-    /** Fewer common flags are repeated, because that is easier to read than a link. */
-    private static final int MIN_LINKED_FLAGS = 3;
-
-    /** The rows of each command's table so far. */
-    private final Map<String, List<Option>> tables = new LinkedHashMap<>();
-
-    private final ScopeFlags scopeFlags = new ScopeFlags(true);
-    private final List<Option> connection = options(new ClientFlags().flags().help());
-    private final List<Option> scope =
-            options(scopeFlags.serverFlags().and(scopeFlags.tenancyFlags()).help());
+    private record Option(String name, String description) {}
 
     @Test
     void pageMatchesTheHelpTexts() throws IOException {
+        ScopeFlags scope = new ScopeFlags(true);
         StringBuilder page = new StringBuilder(
                         "## Shared flags\n\nThe connection flags select the agent and the token:\n")
-                .append(table(connection))
+                .append(flagTable(new ClientFlags().flags().help()))
                 .append("\nMany commands also accept some or all of the scope flags:\n")
-                .append(table(scope))
-                .append("\nCommands that print a result may accept these:\n")
-                .append(table(List.of(FORMAT, META)))
+                .append(flagTable(scope.serverFlags().and(scope.tenancyFlags()).help()))
                 .append("\n## All commands\n\n")
                 .append(CommandNames.subcommands("").stream()
                         .map(name -> "[`%s`](#%s)".formatted(name, name))
                         .collect(joining(",\n", "", ".\n")));
-        descendants("").forEach(name -> page.append(section(name)));
+        CommandNames.subcommands("").forEach(name -> page.append(section(name)));
         GeneratedFile.check(PAGE, page.toString());
+    }
+
+    /** The page has no tables of a command's own flags, so the help is their only reference. */
+    @Test
+    void helpDescribesEveryFlag() {
+        List<Option> all = new ArrayList<>();
+        for (String name : CommandNames.descendants("")) {
+            String[] parts = OPTIONS.split(Commands.create(name).help(), 2);
+            assertThat(parts[0]).as(name).startsWith("Usage: praetor ");
+            List<Option> options = parts.length == 1 ? List.of() : options(parts[1]);
+            assertThat(options).as(name).allMatch(option -> option.description().contains("."));
+            all.addAll(options);
+        }
+        assertThat(all).extracting(Option::name).contains("-recurse", "-prune", "-node-meta=<key:value>");
     }
 
     @Test
@@ -77,108 +70,60 @@ final class CommandsPageTest {
                 .containsExactlyInAnyOrderElementsOf(CommandNames.EXTENSIONS);
     }
 
-    private static Stream<String> descendants(String parent) {
-        return CommandNames.subcommands(parent).stream()
-                .map(name -> (parent + " " + name).strip())
-                .flatMap(name -> Stream.concat(Stream.of(name), descendants(name)));
-    }
-
-    private String section(String name) {
-        boolean nested = name.contains(" ");
-        String heading = (nested ? "\n### " : "\n## ") + name + "\n";
-        if (Commands.create(name) instanceof GroupCommand) {
-            return nested ? "" : heading;
+    private static String section(String name) {
+        StringBuilder section = new StringBuilder("\n## %s\n\n%s.\n".formatted(name, summary(name)));
+        if (!isGroup(name)) {
+            section.append(usages(name).collect(joining("\npraetor ", "\n```text\npraetor ", "\n```\n")));
         }
-        return heading
-                + SECOND_FORM
-                        .splitAsStream(Commands.create(name).help())
-                        .map(help -> describe(name, help.stripIndent()))
-                        .collect(joining());
-    }
-
-    /** Renders the usage line if it shows arguments, and the first paragraph and the flags of a help text. */
-    private String describe(String name, String help) {
-        assertThat(help).startsWith("Usage: praetor ");
-        String[] parts = OPTIONS.split(help, 2);
-        String[] paragraphs = parts[0].split("\n\n", -1);
-        String synopsis = paragraphs[0].replaceAll("(?m)^(Usage:)? +", "");
-        boolean repeatsHeading = synopsis.replace(" [options]", "").equals("praetor " + name);
-        String usage = repeatsHeading ? "" : "\n```text\n" + synopsis + "\n```\n";
-        String text = usage + "\n" + markdown(paragraphs[1]).replaceFirst(":$", ".") + "\n";
-        return parts.length == 1 ? text : text + flags(name, options(parts[1]));
-    }
-
-    private String flags(String name, List<Option> all) {
-        List<Option> own = new ArrayList<>(all);
-        String shared = extractShared(own);
-        String linked = extractDescribed(own);
-        tables.put(name, own);
-        return (own.isEmpty() ? "" : table(own)) + linked + shared;
-    }
-
-    /** Removes the shared flags from {@code own}, and returns the line that names them. */
-    private String extractShared(List<Option> own) {
-        List<String> shared = new ArrayList<>();
-        if (own.containsAll(connection)) {
-            own.removeAll(connection);
-            shared.add("connection flags");
-        }
-        if (own.containsAll(scope)) {
-            shared.add("scope flags");
-        } else {
-            scope.stream().filter(own::contains).forEach(option -> shared.add("`" + option.name() + "`"));
-        }
-        own.removeAll(scope);
-        if (own.remove(FORMAT)) {
-            shared.add("`-format`");
-        } else if (own.remove(new Option(FORMAT.name(), FORMAT.value(), FORMAT.description() + EXTENSION))) {
-            shared.add("`-format` (not in Consul)");
-        }
-        if (own.removeIf(option -> option.name().equals(META.name())
-                && META_DESCRIPTION.matcher(option.description()).matches())) {
-            shared.add("`-meta`");
-        }
-        return shared.isEmpty() ? "" : "\n[Shared](#shared-flags): " + String.join(", ", shared) + ".\n";
-    }
-
-    /** Removes the flags that the most similar earlier command describes, and returns the line that links to it. */
-    private String extractDescribed(List<Option> own) {
-        String similar = tables.keySet().stream()
-                .max(Comparator.comparingInt(name -> commonFlags(name, own).size()))
-                .orElse("");
-        List<Option> common = commonFlags(similar, own);
-        if (common.size() < MIN_LINKED_FLAGS) {
-            return "";
-        }
-        own.removeAll(common);
-        String names = common.stream().map(option -> "`" + option.name() + "`").collect(joining(", "));
-        return "\nAs for [`%s`](#%s): %s.\n".formatted(similar, similar.replace(' ', '-'), names);
-    }
-
-    private List<Option> commonFlags(String name, List<Option> own) {
-        return own.stream()
-                .filter(tables.getOrDefault(name, List.of())::contains)
+        List<String> subcommands = CommandNames.descendants(name).stream()
+                .filter(subcommand -> !isGroup(subcommand))
                 .toList();
+        if (!subcommands.isEmpty()) {
+            section.append("\n| command | purpose |\n|---|---|\n");
+        }
+        for (String subcommand : subcommands) {
+            String usage = usages(subcommand).findFirst().orElseThrow().replace(" [options]", "");
+            section.append(row(usage, summary(subcommand)));
+        }
+        return section.toString();
+    }
+
+    private static boolean isGroup(String name) {
+        return Commands.create(name) instanceof GroupCommand;
+    }
+
+    /** Returns the command's line in its parent's help. */
+    private static String summary(String name) {
+        int space = name.lastIndexOf(' ');
+        String help = space < 0 ? CommandNames.list() : CommandNames.subcommandHelp(name.substring(0, space));
+        Matcher line = Pattern.compile("(?m)^ +" + name.substring(space + 1) + " {4,}(.+)$")
+                .matcher(help);
+        assertThat(line.find()).as(name).isTrue();
+        return markdown(line.group(1));
+    }
+
+    /** Returns each form of a command. As in Consul, the usage line of one command names another. */
+    private static Stream<String> usages(String name) {
+        return USAGE.matcher(Commands.create(name).help())
+                .results()
+                .map(match -> match.group(1).startsWith(name) ? match.group(1) : name);
     }
 
     private static List<Option> options(String help) {
         return FLAG.matcher(help)
                 .results()
-                .map(match -> new Option(
-                        match.group(2),
-                        match.group(3) == null ? "" : match.group(3),
-                        markdown(match.group(4)) + (match.group(1).length() > 2 ? EXTENSION : "")))
+                .map(match -> new Option(match.group(1), markdown(match.group(2))))
                 .toList();
     }
 
-    private static String table(List<Option> options) {
-        return options.stream()
-                .map(option -> "| `%s%s` | %s |\n"
-                        .formatted(
-                                option.name(),
-                                option.value(),
-                                option.description().replace("|", "\\|")))
+    private static String flagTable(String help) {
+        return options(help).stream()
+                .map(option -> row(option.name(), option.description()))
                 .collect(joining("", "\n| flag | description |\n|---|---|\n", ""));
+    }
+
+    private static String row(String code, String description) {
+        return "| `%s` | %s |\n".formatted(code.replace("|", "\\|"), description.replace("|", "\\|"));
     }
 
     private static String markdown(String text) {

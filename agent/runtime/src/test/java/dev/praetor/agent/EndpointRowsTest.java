@@ -8,7 +8,7 @@ import dev.praetor.agent.config.HostAddresses;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.http.Endpoint;
 import dev.praetor.agent.http.Routes;
-import dev.praetor.agent.openapi.EndpointTables;
+import dev.praetor.agent.openapi.CommonParameters;
 import dev.praetor.agent.openapi.OpenApi;
 import dev.praetor.base.log.LogSystem;
 import dev.praetor.build.GeneratedFile;
@@ -16,12 +16,14 @@ import dev.praetor.build.Ports;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,6 +35,8 @@ import org.junit.jupiter.api.io.TempDir;
 class EndpointRowsTest {
 
     private static final long NO_PORT = -1;
+    private static final String PAGE = "docs/reference/endpoints.md";
+    private static final String OWN = "/v1/praetor/";
 
     @TempDir
     Path directory;
@@ -50,7 +54,27 @@ class EndpointRowsTest {
         GeneratedFile.check(
                 "agent/http/src/main/resources/dev/praetor/agent/http/handler/praetor/openapi.json",
                 OpenApi.describe(declared));
-        GeneratedFile.check("docs/reference/endpoints.md", EndpointTables.markdown(declared));
+        GeneratedFile.check(PAGE, CommonParameters.markdown());
+    }
+
+    @Test
+    void referenceListsExactlyPraetorsOwnEndpoints() throws Exception {
+        String firstColumn = Files.readAllLines(GeneratedFile.root().resolve(PAGE)).stream()
+                .dropWhile(line -> !line.startsWith("| endpoint under"))
+                .takeWhile(line -> line.startsWith("|"))
+                .map(row -> row.substring(0, row.indexOf('|', 1)))
+                .collect(Collectors.joining());
+        List<String> listed = Pattern.compile("`([A-Z]+ [a-z./-]*[a-z])")
+                .matcher(firstColumn)
+                .results()
+                .map(match -> match.group(1))
+                .toList();
+
+        assertThat(routes().endpoints().stream()
+                        .filter(endpoint -> endpoint.path().startsWith(OWN))
+                        .map(endpoint -> endpoint.method() + " "
+                                + endpoint.path().substring(OWN.length()).replaceFirst("/\\{.*", "")))
+                .containsExactlyInAnyOrderElementsOf(listed);
     }
 
     private Routes routes() throws Exception {

@@ -32,7 +32,7 @@ record QueryParameter(String name, String placeholder, boolean repeated, boolean
                 .toList();
     }
 
-    static Stream<QueryParameter> parse(List<String> groups, boolean required) {
+    private static Stream<QueryParameter> parse(List<String> groups, boolean required) {
         return groups.stream().flatMap(group -> Stream.of(group.split(" ", -1))).map(text -> {
             String[] parts = text.replace("...", "").split("=", 2);
             return new QueryParameter(parts[0], parts.length == 1 ? "" : parts[1], text.endsWith("..."), required);
