@@ -41,17 +41,20 @@ final class LimitsPageTest {
     @Test
     void pageShowsTheValuesInTheCode() throws IOException {
         try (InputStream in = Objects.requireNonNull(getClass().getResourceAsStream("/reference/limits.txt"))) {
+            String template = new String(in.readAllBytes(), StandardCharsets.UTF_8);
             String page = PLACEHOLDER
-                    .matcher(new String(in.readAllBytes(), StandardCharsets.UTF_8))
+                    .matcher(template)
                     .replaceAll(this::fill)
-                    .replace("{{heap shares}}", heapShares());
+                    .replace("{{heap shares}}", otherHeapShares(template));
             assertThat(page).doesNotContain("{{");
             GeneratedFile.check("docs/reference/limits.md", page);
         }
     }
 
-    private static String heapShares() {
+    /** Lists the shares that have no row in the template, so that the page has every share. */
+    private static String otherHeapShares(String template) {
         return Arrays.stream(HeapShare.values())
+                .filter(share -> !template.contains("HeapShare." + share.name() + ".divisor"))
                 .map(share -> "| %s | %s | %s |"
                         .formatted(share.contents(), share.kind().name().toLowerCase(Locale.ROOT), share.formula()))
                 .collect(Collectors.joining("\n", "| contents | kind | share of the heap |\n|---|---|---|\n", ""));

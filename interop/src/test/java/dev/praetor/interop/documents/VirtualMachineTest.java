@@ -20,7 +20,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the Debian package and the image on an emulated Debian machine. See docs/internals/virtual-machine.md. */
+/**
+ * Runs the Debian package and the image on an emulated Debian machine. See
+ * docs/internals/fault-tests.md#tests-on-a-virtual-machine.
+ */
 @Tag("slow")
 @Tag("soak")
 @Timeout(value = 90, unit = TimeUnit.MINUTES)
