@@ -10,9 +10,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides after each response whether to invoke the handler and when to query again. As in Consul's {@code watch}
- * package, an unchanged index or result is not reported. A failure resets the index and delays the retry by 5 s times
- * the square of the consecutive failures, up to 3 minutes. Does no I/O; not thread-safe.
+ * Decides after each response whether to invoke the handler and when to query again. An unchanged result is not
+ * reported. An unchanged index does not prove that, because the token's permissions may have changed. Only events go by
+ * the index, which names the last one delivered.
+ *
+ * <p>A failure resets the index and delays the retry by 5 s times the square of the consecutive failures, up to 3
+ * minutes. Does no I/O; not thread-safe.
  */
 final class WatchProgress {
 
@@ -69,7 +72,7 @@ final class WatchProgress {
         failures = 0;
         String next =
                 request.waitsForHash() ? response.hash() : response.index().isEmpty() ? "0" : response.index();
-        if (next.equals(last)) {
+        if (request.format() == WatchFormat.EVENTS && next.equals(last)) {
             return new Step.Repeat();
         }
         String before = last;

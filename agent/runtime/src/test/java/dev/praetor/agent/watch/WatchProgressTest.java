@@ -44,6 +44,25 @@ class WatchProgressTest {
     }
 
     @Test
+    void deliversWhatAChangeOfPermissionsRevealsOrHides() throws WatchException {
+        WatchProgress progress = progress(Map.of("type", "services"));
+        progress.responded(response(200, "5", "{}"));
+
+        assertThat(notified(progress.responded(response(200, "5", "{\"web\":[]}"))))
+                .isEqualTo("5 {\"web\":[]}");
+        assertThat(notified(progress.responded(response(200, "5", "{}")))).isEqualTo("5 {}");
+    }
+
+    @Test
+    void deliversNoEventWhenAWaitExpires() throws WatchException {
+        WatchProgress progress = progress(Map.of("type", "event"));
+        WatchResponse events = response(200, "255", "[{\"ID\":\"00000000-0000-0000-0000-0000000000ff\"}]");
+
+        assertThat(progress.responded(events)).isInstanceOf(Step.Notify.class);
+        assertThat(progress.responded(events)).isInstanceOf(Step.Repeat.class);
+    }
+
+    @Test
     void aMissingKeyIsNull() throws WatchException {
         WatchProgress progress = progress(Map.of("type", "key", "key", "a"));
 
