@@ -98,7 +98,7 @@ abstract class LockSituationsContract extends SecuredAgentContract {
                 only(SESSION_DESTROYED, earlier).map(this::succession).toList();
         Job waiting = only(READS_DENIED, earlier)
                 .map(Case::job)
-                .filter(job -> job.kind == Kind.COMMAND_LOCK)
+                .filter(job -> job.kind == kindThatWaitsOutDenials())
                 .findFirst()
                 .orElseThrow();
         Stream<DynamicTest> outcomes = Stream.concat(later.stream(), earlier.stream())
@@ -116,6 +116,11 @@ abstract class LockSituationsContract extends SecuredAgentContract {
                     }
                 }));
         return Stream.concat(outcomes, successions.stream());
+    }
+
+    /** Returns the kind of holder whose stop in {@link #READS_DENIED} marks the end of the 15-second wait. */
+    Kind kindThatWaitsOutDenials() {
+        return Kind.COMMAND_LOCK;
     }
 
     private static Stream<Case> only(Situation situation, List<Case> cases) {
