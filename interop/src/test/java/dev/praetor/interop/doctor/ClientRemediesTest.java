@@ -77,8 +77,8 @@ final class ClientRemediesTest extends RemedyScenarios {
         Files.copy(
                 client.file("data/node-id"),
                 Files.createDirectories(clone.file("data")).resolve("node-id"));
-        assertThat(logUntil(clone, "no server accepts this agent's heartbeats"))
-                .contains("cloned", "delete the node-id file");
+        assertThat(logUntil(clone, "cloned"))
+                .contains("no server accepts this agent's heartbeats", "delete the node-id file");
         Files.delete(clone.file("data/node-id"));
         clone.start();
         eventually(() -> assertThat(doctor.prepare("catalog", "nodes")).contains("\nc1 ", "\nc2 "));

@@ -12,6 +12,7 @@ import dev.praetor.agent.config.ConfigLoader;
 import dev.praetor.agent.config.ConfigSources;
 import dev.praetor.agent.config.HostAddresses;
 import dev.praetor.agent.config.RuntimeConfig;
+import dev.praetor.agent.join.EnrolledIdentity;
 import dev.praetor.agent.join.FirstStart;
 import dev.praetor.agent.start.DataDirectory;
 import dev.praetor.agent.start.StartException;
@@ -300,7 +301,9 @@ final class Node implements AutoCloseable {
         ConfigSources sources = new ConfigSources(
                 dev, Map.of(), Map.of(), List.of(directory.toString()), "", List.of(), List.of(), "host");
         HostAddresses host = HostAddresses.ofThisMachine();
-        return ConfigLoader.load(sources, host, FirstStart.settings(ConfigLoader.load(sources, host)));
+        EnrolledIdentity identity = new EnrolledIdentity();
+        RuntimeConfig files = ConfigLoader.load(sources, host, null, identity);
+        return ConfigLoader.load(sources, host, FirstStart.settings(files), identity);
     }
 
     private void reload() {
