@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
@@ -23,6 +24,9 @@ import org.awaitility.core.ThrowingRunnable;
  * share their CA. Each agent's output is in {@code NAME.log} there. Owned by the test thread.
  */
 final class MigratingDatacenter implements AutoCloseable {
+    private static final Pattern LOST_SNAPSHOT =
+            Pattern.compile("500 \\(failed to decode response: .*connection reset by peer");
+
     private static final String COMMON = """
         encrypt = "pUqJrVyVRj5jsiYEkM/tFQYfWyJIv4s3XkvDwy7Cu5s="
         retry_interval = "1s"
@@ -246,8 +250,11 @@ final class MigratingDatacenter implements AutoCloseable {
 
     /** Runs {@code migrate check} against an agent, asserts that it finds nothing to fix, and returns its output. */
     String assertReady(Machine agent) {
-        ExternalProgram.Result check = ExternalProgram.runToExit(
-                Duration.ofMinutes(1), directory, agent.environment(), List.of(Executable.path(), "migrate", "check"));
+        ExternalProgram.Result check = check(agent);
+        // A Consul agent that forwards a snapshot request occasionally loses the leader's response to a reset.
+        if (LOST_SNAPSHOT.matcher(check.output()).find()) {
+            check = check(agent);
+        }
         boolean newer = release.isNewerThanKnown();
         assertThat(check.status()).as(check.output()).isEqualTo(newer ? 1 : 0);
         assertThat(check.output().lines().filter(line -> line.startsWith("warn")))
@@ -255,6 +262,11 @@ final class MigratingDatacenter implements AutoCloseable {
                 .hasSize(newer ? 1 : 0)
                 .allMatch(line -> line.contains(" version "));
         return check.output();
+    }
+
+    private ExternalProgram.Result check(Machine agent) {
+        return ExternalProgram.runToExit(
+                Duration.ofMinutes(1), directory, agent.environment(), List.of(Executable.path(), "migrate", "check"));
     }
 
     /** Asserts that both the preflight and a forced takeover fail for a reason, and that Consul still leads. */
