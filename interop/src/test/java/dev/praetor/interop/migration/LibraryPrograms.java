@@ -36,10 +36,14 @@ final class LibraryPrograms {
                         jar.toString(),
                         "--spring.application.name=orders",
                         "--server.port=" + port,
+                        "--management.endpoint.health.probes.enabled=true",
                         "--spring.cloud.consul.port=" + agentPort,
                         "--spring.cloud.consul.config.watch.wait-time=2",
                         "--spring.cloud.consul.config.acl-token=" + Machine.TOKEN,
                         "--spring.cloud.consul.discovery.acl-token=" + Machine.TOKEN));
+        // Spring Cloud discards a change that its watch sees before the application is ready.
+        MigratingDatacenter.eventually(() ->
+                assertThat(applications.get(port, "/actuator/health/readiness")).contains("\"UP\""));
         return value -> {
             assertThat(applications.get(port, "/greeting")).isEqualTo(Integer.toString(value));
             assertThat(applications.get(port, "/instances/web")).contains("127.0.0.1:" + value);

@@ -99,6 +99,8 @@ final class ClientAgentTest {
         try (TestAgent server = server();
                 TestAgent client = client(server)) {
             await().until(() -> server.get("/v1/catalog/nodes").body().contains("\"client\""));
+            // The server learns of the join first, and a client that knows no other member has nobody to tell.
+            await().until(() -> client.get("/v1/agent/members").body().contains("\"server\""));
             assertThat(client.terminate())
                     .as("exit code, log:%n%s", client.log())
                     .isZero();
