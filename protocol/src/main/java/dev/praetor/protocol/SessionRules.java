@@ -79,13 +79,17 @@ public final class SessionRules {
         }
     }
 
-    /** Returns a stored session's TTL, or zero if it has none or the stored value is not a duration. */
+    /**
+     * Returns a stored session's TTL, or zero if it has none or the stored value is not a duration. A snapshot can hold
+     * any value, so the result is limited to the maximum of {@link #requireValidTtl}.
+     */
     public static Duration ttl(Session session) {
         if (session.ttl().isEmpty()) {
             return Duration.ZERO;
         }
         try {
-            return GoDuration.parse(session.ttl());
+            Duration stored = GoDuration.parse(session.ttl());
+            return stored.compareTo(MAX_TTL) > 0 ? MAX_TTL : stored;
         } catch (GoParseException invalid) {
             return Duration.ZERO;
         }

@@ -236,6 +236,13 @@ class SessionServiceTest {
         assertThat(normalized(List.of("mem"), List.of("disk"))).isEqualTo("[mem] [disk]");
     }
 
+    @Test
+    void limitsAStoredTtlToOneDay() {
+        assertThat(SessionRules.ttl(new SessionBuilder().ttl("23h").build())).isEqualTo(Duration.ofHours(23));
+        assertThat(SessionRules.ttl(new SessionBuilder().ttl("2000000h").build()))
+                .isEqualTo(Duration.ofDays(1));
+    }
+
     private static String normalized(List<String> checks, List<String> nodeChecks) {
         Session normalized = SessionRules.normalizeChecks(
                 new SessionBuilder().checks(checks).nodeChecks(nodeChecks).build());
