@@ -52,9 +52,16 @@ class TwoFaultsTest {
                     .flatMap(id -> Stream.of(Kind.values()).map(kind -> new Fault(id, kind)))
                     .toList();
             String leader = voters.get(random.nextInt(voters.size()));
+            // A handover can only harm three servers, and only while the leader's slow disk looks stalled, which is
+            // rare.
+            int observations = voters.size() == 3 ? 8 : 1;
             for (Fault first : faults) {
                 for (Fault second : faults) {
-                    check(elect(new FaultyCluster(List.of(voters), leader, List.of(first, second), Set.of())), random);
+                    FaultyCluster cluster =
+                            elect(new FaultyCluster(List.of(voters), leader, List.of(first, second), Set.of()));
+                    for (int observation = 0; observation < observations; observation++) {
+                        check(cluster, random);
+                    }
                 }
             }
         }

@@ -339,7 +339,11 @@ class AclReplicationTest {
             secondary.advance(Duration.ofMillis(random.nextInt(700)));
             if (step % 40 == 39) {
                 reachable = true;
-                secondary.advance(Duration.ofMinutes(3));
+                // An entry that waits for a link is retried when a blocking query times out, on the primary's clock.
+                for (int second = 0; second < 180; second++) {
+                    primary.advance(Duration.ofSeconds(1));
+                    secondary.advance(Duration.ofSeconds(1));
+                }
                 assertReplicated();
             }
         }
