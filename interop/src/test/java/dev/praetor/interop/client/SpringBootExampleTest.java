@@ -240,7 +240,7 @@ final class SpringBootExampleTest {
     private void awaitStoredVersion(EnrolledCluster cluster, List<Integer> ports) {
         patiently().untilAsserted(() -> {
             assertThat(ports).map(this::price).containsOnly("100 from green");
-            assertThat(cluster.get("praetor/config-reports").split("},"))
+            assertThat(cluster.get("praetor/config-reports").split(",(?=\\{\"Node\")"))
                     .hasSameSizeAs(ports)
                     .allSatisfy(report -> assertThat(report).contains("applied", "passing", "\"Candidate\":\"none"));
         });
