@@ -20,6 +20,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,6 +34,9 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Sends everyday requests to agents with default timeouts, while every packet between two agents is delayed and some are
  * lost. No request may fail, and no acknowledged write may be lost or applied twice. Delays are printed, but not checked.
+ *
+ * <p>The manual makes one exception. A takeover deposes Consul's leader, which then fails the writes that it has not
+ * committed yet, as in any election. Those requests never reach Praetor, and slow links make them common.
  */
 @LongRun
 @Tag("slow")
@@ -78,7 +86,7 @@ final class SlowLinksFaultTest {
     }
 
     @Test
-    void takeoverFailsNoRequest() throws IOException {
+    void takeoverFailsOnlyUncommittedWrites() throws IOException {
         String offline = "disable_update_check = true";
         try (Cluster consul = Cluster.startConsul(RealConsul.require(), layout(3, offline), directory);
                 WanLink link = consul.separateAgents(BETWEEN_REGIONS, Seed.VALUE);
@@ -94,7 +102,9 @@ final class SlowLinksFaultTest {
             new EverydayWorkload(senders).startClients(agent);
             assertNoFailure("before the takeover", senders);
 
-            migrate(consul, first, "{}");
+            assertThat(failuresDuring(() -> migrate(consul, first, "{}"), senders))
+                    .as("during the takeover")
+                    .allMatch(failure -> failure.endsWith("leadership lost while committing log"));
             Operator operator = new Operator(consul);
             Operator.eventually(() -> assertThat(
                             operator.get(first, "/v1/praetor/migration").body())
@@ -160,6 +170,19 @@ final class SlowLinksFaultTest {
                 assertThat(response.ok()).as(response.body()).isTrue();
             }
         });
+    }
+
+    /** A client keeps only its first failure, so this collects them much more often than a client sends requests. */
+    private static List<String> failuresDuring(Runnable action, Senders senders) {
+        List<String> failures = new CopyOnWriteArrayList<>();
+        try (ScheduledExecutorService collector = Executors.newSingleThreadScheduledExecutor()) {
+            Future<?> collecting = collector.scheduleWithFixedDelay(
+                    () -> failures.addAll(senders.takeFailures()), 0, 10, TimeUnit.MILLISECONDS);
+            action.run();
+            collecting.cancel(false);
+        }
+        System.err.println("failed requests: " + failures);
+        return failures;
     }
 
     /** Waits for a whole round of every client. A watcher's or a peer's round ends when it shows that round's change. */
