@@ -20,9 +20,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -118,6 +120,67 @@ final class SpringBootExampleTest {
                     .untilAsserted(() -> assertThat(cluster.get("health/service/shop?passing"))
                             .contains("\"Node\":\"agentless\""));
         }
+    }
+
+    @Test
+    void adviceAboutImportedKeysWorks() throws Exception {
+        Assumptions.assumeTrue(Files.exists(jar("shop")), "the example is not built; run Maven with -Pspring");
+        try (EnrolledCluster cluster = new EnrolledCluster(directory)) {
+            cluster.init(TIMING + "agentless { agent_api = true }");
+            startGreen(cluster);
+            String address = "https://127.0.0.1:" + cluster.httpsPort(EnrolledCluster.FIRST);
+            String[] options = {
+                "--server.port=" + shopPort,
+                "--spring.config.import=praetor:config/shop/",
+                "--" + UPSTREAM.replace(": ", "=green")
+            };
+            Process withoutKeys = start(cluster, address, "shop", options);
+            awaitAdvice("There are no keys under config/shop/. Create one");
+            withoutKeys.waitFor();
+            applications.remove(withoutKeys);
+            replaceKeys(cluster, Map.of("features.discount", "true"));
+            start(cluster, address, "shop", options);
+            awaitPrice("90 from green");
+
+            String on = "features.discount: true";
+            String off = "features.discount: false";
+            replaceKeys(cluster, Map.of("data", off));
+            awaitAdvice("has no extension. Rename it to application.yml");
+            replaceKeys(cluster, Map.of("application.yml", off));
+            awaitPrice("100 from green");
+
+            replaceKeys(cluster, Map.of("shop.yml", on, "shop-prod.yml", off));
+            awaitAdvice("such as config/shop/shop-prod.yml to application-prod.yml");
+            replaceKeys(cluster, Map.of("shop.yml", on, "application-prod.yml", off));
+            awaitPrice("90 from green");
+
+            replaceKeys(cluster, Map.of("a.yml", off, "b.yml", on));
+            awaitAdvice("Keep each property in one of them");
+            replaceKeys(cluster, Map.of("a.yml", off, "b.yml", "unrelated: 1"));
+            awaitPrice("100 from green");
+
+            replaceKeys(cluster, Map.of("features/discount", "true", "features.discount", "false"));
+            awaitAdvice("set the same property. Delete one");
+            replaceKeys(cluster, Map.of("features/discount", "true"));
+            awaitPrice("90 from green");
+        }
+    }
+
+    private void awaitAdvice(String advice) {
+        patiently().untilAsserted(() -> assertThat(log()).content().contains(advice));
+    }
+
+    /** Replaces all of the shop's keys in one transaction. */
+    private static void replaceKeys(EnrolledCluster cluster, Map<String, String> keys) {
+        StringJoiner operations = new StringJoiner(",", "[", "]");
+        operations.add("{\"KV\": {\"Verb\": \"delete-tree\", \"Key\": \"config/shop/\"}}");
+        keys.forEach((key, value) -> operations.add(
+                """
+                {"KV": {"Verb": "set", "Key": "config/shop/%s", "Value": "%s"}}
+                """.formatted(key, Base64.getEncoder().encodeToString(value.getBytes(StandardCharsets.UTF_8)))));
+        HttpResponse<String> response = cluster.agent(EnrolledCluster.FIRST)
+                .put("/v1/txn?token=" + cluster.managementToken(), operations.toString());
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
     }
 
     @Test

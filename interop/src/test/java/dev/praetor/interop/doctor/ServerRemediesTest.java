@@ -4,7 +4,9 @@ import static dev.praetor.interop.doctor.Doctor.eventually;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.interop.agent.Executable;
 import dev.praetor.interop.agent.ExternalProgram;
+import dev.praetor.interop.agent.Prerequisites;
 import dev.praetor.interop.agent.TestAgent;
 import dev.praetor.interop.doctor.Doctor.Fix;
 import dev.praetor.interop.fault.cluster.FaultLibrary;
@@ -12,6 +14,7 @@ import dev.praetor.model.doctor.Problem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -223,6 +226,44 @@ final class ServerRemediesTest extends RemedyScenarios {
         writePeers(s1, first);
         assertHasData(s1.start());
         awaitVoter(s2.start(), "s2");
+    }
+
+    @Test
+    void peersFileThatIsAMountPoint() throws Exception {
+        ExternalProgram.require("unshare");
+        s1.close();
+        writePeers(s1, peer(s1, Files.readString(s1.file("data/node-id"))));
+        Path peers = s1.file("data/raft/peers.json");
+        // A server in a container cannot delete a file that is mounted into it.
+        String mount = "mount --bind %1$s %1$s".formatted(peers);
+        List<String> probe = List.of("unshare", "-rm", "sh", "-c", mount);
+        Prerequisites.assume(
+                ExternalProgram.runToExit(Duration.ofMinutes(1), directory, Map.of(), probe)
+                                .status()
+                        == 0,
+                "needs a machine that allows containers");
+        Path launcher = Files.writeString(directory.resolve("launch"), """
+            #!/bin/sh
+            exec unshare -rm sh -c '%s && exec "$@"' sh %s "$@"
+            """.formatted(mount, Executable.path()));
+        Files.setPosixFilePermissions(launcher, PosixFilePermissions.fromString("rwx------"));
+
+        try (TestAgent process = s1.launch(launcher.toString())) {
+            eventually(() ->
+                    assertThat(process.process().isAlive()).as(process::log).isFalse());
+            Files.delete(Path.of(find("please delete manually .*?: (/\\S+\\.json)", process.log())));
+        }
+        assertHasData(s1.start());
+        doctor.prepare("kv", "put", "needs", "a leader");
+    }
+
+    @Test
+    void standbyWithItsOwnData() throws Exception {
+        assertThat(s1.configure("standby", "migration { from_consul = true }").failToStart())
+                .contains("already has data; remove the setting");
+        Files.delete(s1.file("standby.hcl"));
+        assertHasData(s1.start());
+        doctor.prepare("kv", "put", "needs", "a leader");
     }
 
     private static String peer(Node server, String id) {

@@ -125,6 +125,19 @@ final class UpgradeRemediesTest extends RemedyScenarios {
                 assertThat(doctor.prepare("catalog", "nodes", "-service=web")).contains("\nrenamed "));
     }
 
+    @Test
+    void olderServers() throws Exception {
+        Node client = join("c1", false).start();
+        assertHasData(client);
+        String[] drain = {"maint", "-enable", "-node=s1"};
+        client.doctor().awaitOutput("Upgrade them, or run the maint command on the node itself", drain);
+
+        first.terminate();
+        first = s1.launch(Release.previous(directory).executable());
+        client.doctor().prepare(drain);
+        eventually(() -> assertThat(s1.get("/v1/health/node/s1").join()).contains("_node_maintenance"));
+    }
+
     @AfterEach
     void stopFirstServer() {
         if (first != null) {
