@@ -13,7 +13,7 @@ import java.time.Duration;
  *
  * @param lastContact time since it last heard from the leader; negative if it never has
  * @param lastTerm the term of its last entry
- * @param lastIndex the index of its last entry
+ * @param lastIndex the index of its last entry, or of the last applied one while it catches up after a start
  * @param slow whether its disk is too slow for an election
  */
 public record ServerStats(Duration lastContact, long lastTerm, long lastIndex, boolean slow) {
@@ -26,15 +26,20 @@ public record ServerStats(Duration lastContact, long lastTerm, long lastIndex, b
     /**
      * Returns this server's stats. If it stores no entries, or leads and cannot commit, it reports no contact with a
      * leader, which the autopilot of every release takes as unhealthy.
+     *
+     * <p>A follower that has just started holds the log long before it has applied it. As the leader, it would serve
+     * nothing until then. So it reports only what it has applied, and a rolling restart waits for it.
      */
     public static ServerStats of(Consensus consensus) {
         return of(
                 consensus.stats(),
                 consensus.storageReport(),
-                consensus.leadership().leading());
+                consensus.leadership().leading(),
+                consensus.hasCaughtUp());
     }
 
-    static ServerStats of(dev.praetor.consensus.RaftStats stats, StorageReport storage, boolean leading) {
+    static ServerStats of(
+            dev.praetor.consensus.RaftStats stats, StorageReport storage, boolean leading, boolean caughtUp) {
         VoterState state = VoterState.of(storage);
         if (!state.storesEntries() || storage.commitStuck()) {
             return new ServerStats(NEVER_CONTACT, stats.lastLogTerm(), stats.lastLogIndex(), false);
@@ -43,7 +48,7 @@ public record ServerStats(Duration lastContact, long lastTerm, long lastIndex, b
         return new ServerStats(
                 leading ? Duration.ZERO : stats.lastContactMillis() < 0 ? NEVER_CONTACT : contact,
                 stats.lastLogTerm(),
-                stats.lastLogIndex(),
+                leading || caughtUp ? stats.lastLogIndex() : stats.appliedIndex(),
                 state == VoterState.SLOW);
     }
 

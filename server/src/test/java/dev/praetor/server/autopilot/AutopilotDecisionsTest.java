@@ -3,8 +3,10 @@ package dev.praetor.server.autopilot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.consensus.Member;
+import dev.praetor.consensus.RaftStats;
 import dev.praetor.gossip.MemberStatus;
 import dev.praetor.model.operator.AutopilotConfig;
+import dev.praetor.model.recovery.StorageReport;
 import dev.praetor.model.request.RaftIndex;
 import java.time.Duration;
 import java.time.Instant;
@@ -102,6 +104,23 @@ class AutopilotDecisionsTest {
         assertThat(assess().healthy()).isFalse();
         stats.put("2", ServerStats.of(new dev.praetor.model.operator.RaftStats("never", 5, 1_000)));
         assertThat(assess().healthy()).isFalse();
+    }
+
+    @Test
+    void restartedFollowerIsUnhealthyUntilItHasAppliedItsLog() {
+        voters(3);
+        RaftStats hasLog = new RaftStats("Follower", 5, 1_000, 5, 1_000, 400, 0, 0, 0, 20);
+        StorageReport storage = new StorageReport(false, 0, false, false, "", List.of(), "", false, false);
+
+        stats.put("2", ServerStats.of(hasLog, storage, false, false));
+        assertThat(assess().servers().get("2").stats().lastIndex()).isEqualTo(400);
+        assertThat(assess().healthy()).isFalse();
+        assertThat(assess().failureTolerance()).isZero();
+
+        // Once it has caught up, a burst of writes that it has yet to apply does not count.
+        stats.put("2", ServerStats.of(hasLog, storage, false, true));
+        assertThat(assess().failureTolerance()).isEqualTo(1);
+        assertThat(ServerStats.of(hasLog, storage, true, false).lastIndex()).isEqualTo(1_000);
     }
 
     @Test
