@@ -104,7 +104,7 @@ final class SlowLinksFaultTest {
 
             assertThat(failuresDuring(() -> migrate(consul, first, "{}"), senders))
                     .as("during the takeover")
-                    .allMatch(failure -> failure.endsWith("leadership lost while committing log"));
+                    .allMatch(SlowLinksFaultTest::isUncommittedWrite);
             Operator operator = new Operator(consul);
             Operator.eventually(() -> assertThat(
                             operator.get(first, "/v1/praetor/migration").body())
@@ -170,6 +170,12 @@ final class SlowLinksFaultTest {
                 assertThat(response.ok()).as(response.body()).isTrue();
             }
         });
+    }
+
+    /** An agent does not return the error of its catalog write, so that failure shows as a missing tag. */
+    private static boolean isUncommittedWrite(String failure) {
+        return failure.endsWith("leadership lost while committing log")
+                || failure.matches("(?s)agent registration .*to contain:\\s+\"+round-\\d+\"+\\s*");
     }
 
     /** A client keeps only its first failure, so this collects them much more often than a client sends requests. */
