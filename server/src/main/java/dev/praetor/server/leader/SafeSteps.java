@@ -45,7 +45,7 @@ public final class SafeSteps {
     /** The last logged error of each peer, because callers retry every second. */
     private final Map<String, String> removalErrors = new ConcurrentHashMap<>();
 
-    /** The index of the last trial entry. A voter that lacks it is not working. */
+    /** The index of the last trial entry. A voter that lacks it, or still catches up after a start, is not working. */
     private volatile long trialIndex;
 
     /**

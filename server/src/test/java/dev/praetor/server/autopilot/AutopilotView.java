@@ -40,7 +40,8 @@ public record AutopilotView(List<String> voters, String leader, Map<String, Stor
         Map<String, ServerStats> stats = new HashMap<>();
         reports.forEach((id, report) -> stats.put(
                 id,
-                ServerStats.of(ServerStats.of(LOG, report, id.equals(leader)).toWire())));
+                ServerStats.of(
+                        ServerStats.of(LOG, report, id.equals(leader), true).toWire())));
         return new HealthAssessment(
                         AutopilotConfig.DEFAULT,
                         Duration.ZERO,

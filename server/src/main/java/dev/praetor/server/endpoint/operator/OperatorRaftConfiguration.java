@@ -40,7 +40,8 @@ public record OperatorRaftConfiguration(Consensus consensus, Autopilot autopilot
     /** Returns the index that the server last reported, or the local index if it has not reported one. */
     private long lastIndex(Member member, AutopilotOverview overview, long localIndex) {
         AutopilotOverview.Server known = overview.servers().get(member.id());
-        if (known == null || known.stats().lastIndex() == 0 || autopilot.isSelf(member.id())) {
+        // A server that has just started can report the index 0, but its log has a term.
+        if (known == null || known.stats().lastTerm() == 0 || autopilot.isSelf(member.id())) {
             return localIndex;
         }
         return known.stats().lastIndex();
