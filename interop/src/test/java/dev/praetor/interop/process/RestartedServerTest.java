@@ -24,7 +24,6 @@ final class RestartedServerTest {
     /** Enough for the replay to take many polls, and too few for a snapshot. */
     private static final int WRITES = 1500;
 
-    private static final String SETTINGS = "autopilot { cleanup_dead_servers = false }";
     private static final Pattern APPLIED = Pattern.compile("\"applied_index\": ?\"(\\d+)\"");
     private static final String TRANSACTION = IntStream.range(0, 64)
             .mapToObj(key -> "{\"KV\": {\"Verb\": \"set\", \"Key\": \"key/" + key + "\", \"Value\": \"eA==\"}}")
@@ -33,9 +32,9 @@ final class RestartedServerTest {
     @Test
     void isHealthyOnlyOnceItHasAppliedItsLog(@TempDir Path directory) throws IOException {
         try (EnrolledCluster cluster = new EnrolledCluster(directory)) {
-            cluster.init(SETTINGS);
-            cluster.join("s2", true, SETTINGS);
-            cluster.join("s3", true, SETTINGS);
+            cluster.init("");
+            cluster.join("s2", true, "");
+            cluster.join("s3", true, "");
             awaitTolerance(cluster, 1);
             TestAgent first = cluster.agent(EnrolledCluster.FIRST);
             String token = "?token=" + cluster.managementToken();
