@@ -55,6 +55,7 @@ final class SpringBootExampleTest {
     private static final String TIMING = "performance { raft_multiplier = 3 }\n";
 
     private static final String UPSTREAM = "praetor.discovery.services.orders.tags: ";
+    private static final String ON_SALE = "spring.config.activate.on-profile: sale\n";
     private static final String JOB_RULES = """
         key_prefix "config/shop/" { policy = "write" }
         service "shop" { policy = "read" }
@@ -139,7 +140,7 @@ final class SpringBootExampleTest {
             withoutKeys.waitFor();
             applications.remove(withoutKeys);
             replaceKeys(cluster, Map.of("features.discount", "true"));
-            start(cluster, address, "shop", options);
+            Process shop = start(cluster, address, "shop", options);
             awaitPrice("90 from green");
 
             String on = "features.discount: true";
@@ -163,7 +164,62 @@ final class SpringBootExampleTest {
             awaitAdvice("set the same property. Delete one");
             replaceKeys(cluster, Map.of("features/discount", "true"));
             awaitPrice("90 from green");
+
+            replaceKeys(cluster, Map.of("application.yml", off + "\nspring.profiles.active: sale"));
+            awaitAdvice("Set profiles and imports in the application, and conditions in a document");
+            replaceKeys(cluster, Map.of("application.yml", off + "\n---\n" + ON_SALE + on));
+            awaitPrice("100 from green");
+            shutDown(shop);
+            start(cluster, address, "shop", options[0], options[1], options[2], "--spring.profiles.active=sale");
+            awaitPrice("90 from green");
         }
+    }
+
+    @Test
+    void adviceAboutDeletedKeysWorks() throws Exception {
+        Assumptions.assumeTrue(Files.exists(jar("shop")), "the example is not built; run Maven with -Pspring");
+        try (EnrolledCluster cluster = new EnrolledCluster(directory)) {
+            cluster.init(TIMING + "agentless { agent_api = true }");
+            startGreen(cluster);
+            String address = "https://127.0.0.1:" + cluster.httpsPort(EnrolledCluster.FIRST);
+            String[] options = {
+                "--server.port=" + shopPort,
+                "--spring.config.import=praetor-consul:",
+                // The shop's token can read only its own keys.
+                "--spring.cloud.consul.config.prefix=config/shop",
+                "--" + UPSTREAM.replace(": ", "=green")
+            };
+            replaceKeys(cluster, Map.of("shop/features/discount", "true"));
+            Process shop = start(cluster, address, "shop", options);
+            awaitPrice("90 from green");
+
+            replaceKeys(cluster, Map.of());
+            awaitAdvice("were deleted. Restore them, or restart the application to run without them");
+            awaitRejection(cluster, true);
+            assertThat(price(shopPort)).isEqualTo("90 from green");
+            replaceKeys(cluster, Map.of("shop/features/discount", "true"));
+            awaitRejection(cluster, false);
+
+            replaceKeys(cluster, Map.of());
+            awaitRejection(cluster, true);
+            shutDown(shop);
+            start(cluster, address, "shop", options);
+            awaitPrice("100 from green");
+        }
+    }
+
+    private void shutDown(Process application) throws InterruptedException {
+        applications.remove(application);
+        application.destroy();
+        application.waitFor();
+    }
+
+    private static void awaitRejection(EnrolledCluster cluster, boolean rejected) {
+        patiently().untilAsserted(() -> {
+            String reports = cluster.get("praetor/config-reports");
+            assertThat(reports).contains("config/shop/shop/");
+            assertThat(reports.contains("rejected")).as(reports).isEqualTo(rejected);
+        });
     }
 
     private void awaitAdvice(String advice) {
