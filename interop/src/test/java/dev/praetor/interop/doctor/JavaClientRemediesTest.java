@@ -74,13 +74,13 @@ final class JavaClientRemediesTest extends RemedyScenarios {
     void missingPermission() {
         variables.put(ADDRESS, "127.0.0.1:" + s1.port("http"));
         assertThat(s1.put("/v1/agent/service/register", "{\"Name\": \"web\"}")).isEqualTo(200);
-        variables.put(TOKEN, createToken("keys", "key_prefix \"\" { policy = \"read\" }"));
+        variables.put(TOKEN, createToken(doctor, "keys", "key_prefix \"\" { policy = \"read\" }"));
         try (PraetorClient client = client()) {
             assertThatThrownBy(() -> client.services().instances("web"))
                     .hasMessageContainingAll("service:read", "node:read", "Use an ACL token with the required");
         }
 
-        variables.put(TOKEN, createToken("web", """
+        variables.put(TOKEN, createToken(doctor, "web", """
             service "web" { policy = "read" }
             node_prefix "" { policy = "read" }
             """));
@@ -133,11 +133,6 @@ final class JavaClientRemediesTest extends RemedyScenarios {
         socket.getOutputStream().write("GET /v1/status/peers HTTP/1.1\r\nHost: a\r\n\r\n".getBytes(US_ASCII));
         assertThat(socket.getInputStream().readNBytes(12)).asString(US_ASCII).isEqualTo("HTTP/1.1 200");
         return socket;
-    }
-
-    private String createToken(String policy, String rules) {
-        doctor.prepare("acl", "policy", "create", "-name=" + policy, "-rules=" + rules);
-        return find("SecretID: +(\\S+)", doctor.prepare("acl", "token", "create", "-policy-name=" + policy));
     }
 
     private PraetorClient client() {

@@ -99,6 +99,11 @@ abstract class RemedyScenarios {
         return match.group(1);
     }
 
+    static String createToken(Doctor doctor, String policy, String rules) {
+        doctor.prepare("acl", "policy", "create", "-name=" + policy, "-rules=" + rules);
+        return find("SecretID: +(\\S+)", doctor.prepare("acl", "token", "create", "-policy-name=" + policy));
+    }
+
     static void assertHasData(Node node) {
         assertThat(node.doctor().prepare("kv", "get", "key")).isEqualTo("kept");
     }

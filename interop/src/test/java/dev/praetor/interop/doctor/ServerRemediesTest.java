@@ -4,9 +4,7 @@ import static dev.praetor.interop.doctor.Doctor.eventually;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.praetor.interop.agent.Executable;
 import dev.praetor.interop.agent.ExternalProgram;
-import dev.praetor.interop.agent.Prerequisites;
 import dev.praetor.interop.agent.TestAgent;
 import dev.praetor.interop.doctor.Doctor.Fix;
 import dev.praetor.interop.fault.cluster.FaultLibrary;
@@ -14,7 +12,6 @@ import dev.praetor.model.doctor.Problem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -230,23 +227,11 @@ final class ServerRemediesTest extends RemedyScenarios {
 
     @Test
     void peersFileThatIsAMountPoint() throws Exception {
-        ExternalProgram.require("unshare");
         s1.close();
         writePeers(s1, peer(s1, Files.readString(s1.file("data/node-id"))));
         Path peers = s1.file("data/raft/peers.json");
         // A server in a container cannot delete a file that is mounted into it.
-        String mount = "mount --bind %1$s %1$s".formatted(peers);
-        List<String> probe = List.of("unshare", "-rm", "sh", "-c", mount);
-        Prerequisites.assume(
-                ExternalProgram.runToExit(Duration.ofMinutes(1), directory, Map.of(), probe)
-                                .status()
-                        == 0,
-                "needs a machine that allows containers");
-        Path launcher = Files.writeString(directory.resolve("launch"), """
-            #!/bin/sh
-            exec unshare -rm sh -c '%s && exec "$@"' sh %s "$@"
-            """.formatted(mount, Executable.path()));
-        Files.setPosixFilePermissions(launcher, PosixFilePermissions.fromString("rwx------"));
+        Path launcher = MountingLauncher.write(directory, "mount --bind %1$s %1$s".formatted(peers), "");
 
         try (TestAgent process = s1.launch(launcher.toString())) {
             eventually(() ->

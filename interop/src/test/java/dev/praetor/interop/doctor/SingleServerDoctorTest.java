@@ -6,9 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.base.JavaRuntime;
 import dev.praetor.build.Ports;
-import dev.praetor.interop.agent.Executable;
 import dev.praetor.interop.agent.ExternalProgram;
-import dev.praetor.interop.agent.Prerequisites;
 import dev.praetor.interop.agent.TestAgent;
 import dev.praetor.interop.doctor.Doctor.Fix;
 import dev.praetor.interop.snapshot.Tar;
@@ -21,7 +19,6 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -473,30 +470,14 @@ final class SingleServerDoctorTest {
         Problem.DISK_FULL
     })
     void resources() throws Exception {
-        ExternalProgram.require("unshare");
         Path data = Files.createDirectory(directory.resolve("data"));
         // A restore needs more free space than this disk has, so its directory gets its own.
         String mount =
                 "mount -t tmpfs -o size=192m tmpfs %1$s && mkdir %1$s/restore && mount -t tmpfs -o size=1g tmpfs %1$s/restore"
                         .formatted(data);
-        Prerequisites.assume(
-                ExternalProgram.runToExit(
-                                        Duration.ofMinutes(1),
-                                        directory,
-                                        Map.of(),
-                                        List.of("unshare", "-rm", "sh", "-c", mount))
-                                .status()
-                        == 0,
-                "needs a machine that allows containers");
         JavaVersion java = new JavaVersion(directory.resolve("java"));
         java.install("25.0.1");
-        Path launcher =
-                Files.writeString(directory.resolve("launch"), """
-                    #!/bin/sh
-                    export PRAETOR_JAVA_OPTIONS="$PRAETOR_JAVA_OPTIONS -Xmx80m %s"
-                    exec unshare -rm sh -c '%s && exec "$@"' sh %s "$@"
-                    """.formatted(java.option(), mount, Executable.path()));
-        Files.setPosixFilePermissions(launcher, PosixFilePermissions.fromString("rwx------"));
+        Path launcher = MountingLauncher.write(directory, mount, "-Xmx80m " + java.option());
         Node first = new Node(directory, "first", "127.0.0.1").init();
         Path role = first.file("cluster.json");
         Files.writeString(role, Files.readString(role).replace("\"server\"", "\"\\u0073erver\""));

@@ -1,6 +1,7 @@
 package dev.praetor.interop.doctor;
 
 import static dev.praetor.interop.doctor.Doctor.eventually;
+import static dev.praetor.interop.doctor.RemedyScenarios.createToken;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -77,10 +78,10 @@ final class VerdictAgreementTest {
 
             String root = s1.token();
             String operator = "operator = \"read\"\n";
-            String reader = token(doctor, "reader", READ_CATALOG);
-            String blind = token(doctor, "blind", operator);
-            String noServers =
-                    token(doctor, "no-servers", operator + READ_CATALOG + "service \"consul\" { policy = \"deny\" }");
+            String reader = createToken(doctor, "reader", READ_CATALOG);
+            String blind = createToken(doctor, "blind", operator);
+            String noServers = createToken(
+                    doctor, "no-servers", operator + READ_CATALOG + "service \"consul\" { policy = \"deny\" }");
             awaitVerdictWithoutDoctor(s1.useToken(reader), "passing", "All visible checks are passing", HIDDEN);
             awaitVerdict(s1.useToken(blind), "unknown", "No instances are visible with your permissions");
             awaitVerdict(s1.useToken(noServers), "warning", "All visible checks are passing", "ACLs may hide more");
@@ -110,13 +111,6 @@ final class VerdictAgreementTest {
                 .isEqualTo(200);
     }
 
-    private static String token(Doctor doctor, String policy, String rules) {
-        String secret = UUID.randomUUID().toString();
-        doctor.prepare("acl", "policy", "create", "-name=" + policy, "-rules=" + rules);
-        doctor.prepare("acl", "token", "create", "-policy-name=" + policy, "-secret=" + secret);
-        return secret;
-    }
-
     /** Two checks depend on the test machine's load and JDK. The report's exit code must match its worst check. */
     private static void awaitNoProblem(Doctor doctor) {
         eventually(() -> assertThat(doctor.report())
@@ -140,7 +134,7 @@ final class VerdictAgreementTest {
             s1.configure("role", common + "bootstrap_expect = 1").useToken(root).start();
             s2.configure("role", common + "read_replica = true").retryJoin(s1).start();
             Doctor doctor = s1.doctor();
-            String reader = token(doctor, "reader", READ_CATALOG);
+            String reader = createToken(doctor, "reader", READ_CATALOG);
             awaitReplica(s1);
 
             lose(s2, s1);
