@@ -43,6 +43,12 @@ public enum HeapShare {
     WAITING_WRITES(Kind.RESERVED, 16, 0, 64, "writes that wait for a conflicting write"),
     SYNTAX_CHECKS(Kind.RESERVED, 64, 0, 16, "writes that wait for a syntax check"),
     HELD_REPORTS(Kind.RESERVED, 64, "check reports that flap damping holds back"),
+    HISTORY_IN_MEMORY(
+            Kind.RESERVED,
+            32,
+            0,
+            16,
+            "each group of history records on a dev agent by default, or after a disk failure"),
     PENDING_XDS_NAMES(Kind.RESERVED, 32, "xDS subscriptions of streams that are not authorized yet"),
 
     HTTP_BODY(

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Fills a durable server that has a heap of 128 MiB. */
+/** Fills servers that have a small heap. */
 @Tag("slow")
 final class FullStoreTest {
 
@@ -54,6 +54,30 @@ final class FullStoreTest {
             assertThat(server.put("/v1/kv/more", LARGE).statusCode()).isEqualTo(200);
             server.put("/v1/agent/check/pass/service:db", "");
             await().until(() -> server.get("/v1/catalog/service/web").body().contains(LARGE));
+        }
+    }
+
+    @Test
+    void historyInMemoryLeavesRoomForTheData() {
+        try (TestAgent agent = TestAgent.withHeap("80m", directory, List.of("-dev"))) {
+            String value = "x".repeat(200_000);
+            for (int round = 0; round < 200; round++) {
+                String version = round + value;
+                String node = """
+                    {"Node": "n", "Address": "127.0.0.1", "Service": {"Service": "web", "Tags": ["%s"]}}
+                    """.formatted(version);
+                String entry = """
+                    {"Kind": "proxy-defaults", "Name": "global", "Config": {"text": "%s"}}
+                    """.formatted(version);
+                assertThat(List.of(
+                                agent.put("/v1/kv/data/" + round % 80, version),
+                                agent.put("/v1/catalog/register", node),
+                                agent.put("/v1/config", entry)))
+                        .extracting(HttpResponse::statusCode)
+                        .containsOnly(200);
+            }
+
+            assertThat(agent.get("/v1/kv/data/39?raw").body()).isEqualTo(199 + value);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.praetor.protocol.settings;
 
+import dev.praetor.base.memory.HeapShare;
 import java.time.Duration;
 import java.util.List;
 
@@ -20,7 +21,7 @@ public record HistorySettings(boolean enabled, Duration maxAge, long maxBytes, L
 
     /** The defaults of a server whose journal is in memory. */
     public static final HistorySettings IN_MEMORY =
-            new HistorySettings(true, DEFAULT.maxAge(), 16 << 20, DEFAULT.excludePrefixes());
+            new HistorySettings(true, DEFAULT.maxAge(), HeapShare.HISTORY_IN_MEMORY.bytes(), DEFAULT.excludePrefixes());
 
     public HistorySettings {
         excludePrefixes = List.copyOf(excludePrefixes);

@@ -13,7 +13,7 @@ import java.util.Set;
  */
 final class Evictor {
 
-    /** The least that the section may exceed its limit by, while the evictor catches up. */
+    /** The least that the section on disk may exceed its limit by, while the evictor catches up. */
     static final long MIN_SLACK = 16 << 20;
 
     /** Bounds one call, so that constant writes cannot hold up the rest of the maintenance. */
@@ -31,8 +31,8 @@ final class Evictor {
     }
 
     /** Returns the excess, in bytes, at which the apply thread stops waiting and drops the oldest segments itself. */
-    static long slack(long maxBytes) {
-        return Math.max(MIN_SLACK, maxBytes / 4);
+    static long slack(long maxBytes, long minSlack) {
+        return Math.max(minSlack, maxBytes / 4);
     }
 
     /** Returns the {@linkplain SegmentUsage#samples samples} of the last run. Thread-safe. */

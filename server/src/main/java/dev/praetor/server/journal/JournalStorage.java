@@ -1,5 +1,6 @@
 package dev.praetor.server.journal;
 
+import dev.praetor.base.memory.HeapShare;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.protocol.settings.HistorySettings;
 import java.util.List;
@@ -53,9 +54,13 @@ final class JournalStorage {
 
     private JournalWriter newWriter(SegmentStore store, Manifest manifest) {
         long maxBytes = settings.maxBytes();
-        return isFallback(store)
-                ? new JournalWriter(store, manifest, Math.min(maxBytes, JournalWriter.MIN_BYTES), 0, settings.maxAge())
-                : new JournalWriter(store, manifest, maxBytes, Evictor.slack(maxBytes), settings.maxAge());
+        long heapShare = HeapShare.HISTORY_IN_MEMORY.bytes();
+        if (isFallback(store)) {
+            long limit = Math.min(maxBytes, Math.min(JournalWriter.MIN_BYTES, heapShare));
+            return new JournalWriter(store, manifest, limit, 0, settings.maxAge());
+        }
+        long slack = Evictor.slack(maxBytes, directory == null ? heapShare : Evictor.MIN_SLACK);
+        return new JournalWriter(store, manifest, maxBytes, slack, settings.maxAge());
     }
 
     /** Returns the writer of the current store. */

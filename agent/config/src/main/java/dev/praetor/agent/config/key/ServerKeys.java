@@ -146,7 +146,7 @@ public final class ServerKeys {
             .inDev(HistorySettings.IN_MEMORY.maxBytes())
             .scope(Scope.LOCAL)
             .doc("Size limit for each of the journal's [three groups](../operate/maintenance/history-retention.md)."
-                    + " At least 64 KiB.");
+                    + " At least 64 KiB. With `-dev`, the default is at most 1/32 of the heap.");
     public static final Key<List<String>> HISTORY_EXCLUDE_PREFIXES = RELOADABLE
             .strings(HistorySettings.EXCLUDE_PREFIXES, HISTORY.excludePrefixes())
             .scope(Scope.CLUSTER)
