@@ -34,6 +34,10 @@ final class Machine extends AgentProcess {
     static final String TOKEN = "11111111-1111-1111-1111-111111111111";
 
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
+
+    /** Only detects a hang. A takeover changes the servers one by one, and ten of them can share two cores. */
+    private static final Duration COMMAND_TIMEOUT = Duration.ofMinutes(5);
+
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
@@ -136,7 +140,7 @@ final class Machine extends AgentProcess {
     ExternalProgram.Result run(String... arguments) {
         List<String> command = new ArrayList<>(List.of(executable));
         command.addAll(List.of(arguments));
-        return ExternalProgram.runToExit(TIMEOUT, directory, environment(), command);
+        return ExternalProgram.runToExit(COMMAND_TIMEOUT, directory, environment(), command);
     }
 
     /** Returns whether this server leads its own Raft cluster. */
