@@ -129,18 +129,13 @@ final class SpringBootExampleTest {
         try (EnrolledCluster cluster = new EnrolledCluster(directory)) {
             cluster.init(TIMING + "agentless { agent_api = true }");
             startGreen(cluster);
-            String address = "https://127.0.0.1:" + cluster.httpsPort(EnrolledCluster.FIRST);
-            String[] options = {
-                "--server.port=" + shopPort,
-                "--spring.config.import=praetor:config/shop/",
-                "--" + UPSTREAM.replace(": ", "=green")
-            };
-            Process withoutKeys = start(cluster, address, "shop", options);
+            String imports = "--spring.config.import=praetor:config/shop/";
+            Process withoutKeys = startShop(cluster, imports);
             awaitAdvice("There are no keys under config/shop/. Create one");
             withoutKeys.waitFor();
             applications.remove(withoutKeys);
             replaceKeys(cluster, Map.of("features.discount", "true"));
-            Process shop = start(cluster, address, "shop", options);
+            Process shop = startShop(cluster, imports);
             awaitPrice("90 from green");
 
             String on = "features.discount: true";
@@ -170,7 +165,16 @@ final class SpringBootExampleTest {
             replaceKeys(cluster, Map.of("application.yml", off + "\n---\n" + ON_SALE + on));
             awaitPrice("100 from green");
             shutDown(shop);
-            start(cluster, address, "shop", options[0], options[1], options[2], "--spring.profiles.active=sale");
+            shop = startShop(cluster, imports, "--spring.profiles.active=sale");
+            awaitPrice("90 from green");
+
+            String sale = "praetor:config/shop/sale/";
+            replaceKeys(cluster, Map.of("application.yml", "spring.config.import: " + sale));
+            awaitAdvice("sets spring.config.import, which has no effect in an imported key");
+            replaceKeys(cluster, Map.of("application.yml", off, "sale/features/discount", "true"));
+            awaitPrice("100 from green");
+            shutDown(shop);
+            startShop(cluster, imports + "," + sale);
             awaitPrice("90 from green");
         }
     }
@@ -181,16 +185,12 @@ final class SpringBootExampleTest {
         try (EnrolledCluster cluster = new EnrolledCluster(directory)) {
             cluster.init(TIMING + "agentless { agent_api = true }");
             startGreen(cluster);
-            String address = "https://127.0.0.1:" + cluster.httpsPort(EnrolledCluster.FIRST);
+            // The shop's token can read only its own keys.
             String[] options = {
-                "--server.port=" + shopPort,
-                "--spring.config.import=praetor-consul:",
-                // The shop's token can read only its own keys.
-                "--spring.cloud.consul.config.prefix=config/shop",
-                "--" + UPSTREAM.replace(": ", "=green")
+                "--spring.config.import=praetor-consul:", "--spring.cloud.consul.config.prefix=config/shop"
             };
             replaceKeys(cluster, Map.of("shop/features/discount", "true"));
-            Process shop = start(cluster, address, "shop", options);
+            Process shop = startShop(cluster, options);
             awaitPrice("90 from green");
 
             replaceKeys(cluster, Map.of());
@@ -203,9 +203,18 @@ final class SpringBootExampleTest {
             replaceKeys(cluster, Map.of());
             awaitRejection(cluster, true);
             shutDown(shop);
-            start(cluster, address, "shop", options);
+            startShop(cluster, options);
             awaitPrice("100 from green");
         }
+    }
+
+    /** Starts a shop that calls the green instance of {@code orders}, whatever its keys are. */
+    private Process startShop(EnrolledCluster cluster, String... options) throws IOException {
+        List<String> all = new ArrayList<>(List.of(options));
+        all.add("--server.port=" + shopPort);
+        all.add("--" + UPSTREAM.replace(": ", "=green"));
+        String address = "https://127.0.0.1:" + cluster.httpsPort(EnrolledCluster.FIRST);
+        return start(cluster, address, "shop", all.toArray(String[]::new));
     }
 
     private void shutDown(Process application) throws InterruptedException {
