@@ -34,10 +34,6 @@ final class Machine extends AgentProcess {
     static final String TOKEN = "11111111-1111-1111-1111-111111111111";
 
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
-
-    /** Only detects a hang. A takeover changes the servers one by one, and ten of them can share two cores. */
-    private static final Duration COMMAND_TIMEOUT = Duration.ofMinutes(5);
-
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
@@ -138,9 +134,13 @@ final class Machine extends AgentProcess {
 
     /** Runs a command of this agent's own binary against it. */
     ExternalProgram.Result run(String... arguments) {
+        return run(TIMEOUT, arguments);
+    }
+
+    ExternalProgram.Result run(Duration timeout, String... arguments) {
         List<String> command = new ArrayList<>(List.of(executable));
         command.addAll(List.of(arguments));
-        return ExternalProgram.runToExit(COMMAND_TIMEOUT, directory, environment(), command);
+        return ExternalProgram.runToExit(timeout, directory, environment(), command);
     }
 
     /** Returns whether this server leads its own Raft cluster. */

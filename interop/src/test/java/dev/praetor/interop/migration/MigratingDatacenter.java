@@ -245,7 +245,11 @@ final class MigratingDatacenter implements AutoCloseable {
 
     /** Runs {@code migrate run} or {@code migrate back}, with a pause that suits an overloaded machine. */
     void migrate(String direction) {
-        leaderOf(praetorServers).run("migrate", direction, "-max-pause=30s").assertSuccess();
+        // Only detects a hang. The command changes the servers one by one, and ten of them can share two cores.
+        Duration timeout = Duration.ofMinutes(5);
+        leaderOf(praetorServers)
+                .run(timeout, "migrate", direction, "-max-pause=30s")
+                .assertSuccess();
     }
 
     /** Runs {@code migrate check} against an agent, asserts that it finds nothing to fix, and returns its output. */
