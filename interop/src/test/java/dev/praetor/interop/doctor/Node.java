@@ -22,6 +22,7 @@ import dev.praetor.base.time.SleepingTimers;
 import dev.praetor.base.time.Time;
 import dev.praetor.build.Ports;
 import dev.praetor.interop.agent.Executable;
+import dev.praetor.interop.agent.RaftProgress;
 import dev.praetor.interop.agent.TestAgent;
 import dev.praetor.interop.fault.cluster.FaultLibrary;
 import java.io.IOException;
@@ -267,6 +268,18 @@ final class Node implements AutoCloseable {
             assertThat(process.awaitExit()).isNotZero();
             return process.log();
         }
+    }
+
+    /**
+     * Waits for the Raft snapshot that a server takes soon after {@code init} or {@code join}. Call this before a write
+     * whose log entry the test will damage, because the server does not need an entry that the snapshot covers.
+     */
+    void awaitFirstSnapshot() {
+        Doctor.eventually(() -> {
+            HttpResponse<String> self = send("GET", "/v1/agent/self", "");
+            assertThat(self.statusCode()).as(self::body).isEqualTo(200);
+            assertThat(RaftProgress.stat(self.body(), "last_snapshot_index")).isPositive();
+        });
     }
 
     /** Returns the write-ahead log of this stopped server that holds a value. */

@@ -33,6 +33,7 @@ final class RebuildTest {
 
     @Test
     void errorsLeadFromADamagedLogToTheRestoredData() throws Exception {
+        server.awaitFirstSnapshot();
         Doctor doctor = server.doctor();
         for (String key : List.of("early", "damaged", "late")) {
             doctor.prepare("kv", "put", key, key + "-value");

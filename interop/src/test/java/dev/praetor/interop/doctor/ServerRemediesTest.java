@@ -44,6 +44,7 @@ final class ServerRemediesTest extends RemedyScenarios {
         Files.writeString(s1.file("data/node-id"), find("configuration=\\W*([0-9a-f-]{36})", listed));
         assertHasData(s1.start());
 
+        s1.awaitFirstSnapshot();
         doctor.prepare("kv", "put", "last", "last-value");
         s1.close();
         Path log = s1.logWith("last-value");
@@ -78,6 +79,7 @@ final class ServerRemediesTest extends RemedyScenarios {
         Files.writeString(s2.file("data/node-id"), find("\ns2 +(\\S+)", peers));
         awaitVoter(s2.start(), "s2");
 
+        s2.awaitFirstSnapshot();
         s2.close();
         s2.moveAway(List.of("data/consensus/mark", "data/consensus/snapshots", "data/consensus/log/CURRENT"));
         doctor.follow(s2.failToStart(), REPAIR + " -yes").assertSuccess();
