@@ -32,7 +32,7 @@ export function compareVersions(
         }
         // Adjacent changes are merged into one part, because their order is ambiguous.
         let end = start;
-        for (let before = -1; end > before; ) {
+        for (let before = -1; end > before;) {
             before = end;
             end = left.takeUntil(right.takeUntil(end));
         }

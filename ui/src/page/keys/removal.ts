@@ -28,7 +28,7 @@ export async function removeKey({ Key, ModifyIndex, Session }: KeyPair, datacent
 export async function removeFolder(folder: string, datacenter: string): Promise<boolean> {
     let isGone = false;
     const remove = async () => {
-        for (let confirmedIndex = -1; !isGone; ) {
+        for (let confirmedIndex = -1; !isGone;) {
             const { value, index } = await readNames(folder, datacenter);
             if (index === confirmedIndex) {
                 await deleteTree(folder, datacenter);
