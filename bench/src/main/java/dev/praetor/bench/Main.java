@@ -301,7 +301,7 @@ public final class Main {
                 double megabytes = target.process().get().residentBytes() / 1e6;
                 results.add(new Measurement(scenario.name() + ": resident memory after", "MB", megabytes));
             }
-            return results;
+            return List.copyOf(results);
         } catch (RequestRejectedException rejected) {
             System.err.println(scenario.name() + " on " + subject.name() + ": " + rejected.getMessage());
             return List.of(new Measurement(scenario.name(), "", Double.NaN).rejected(rejected.status()));

@@ -69,7 +69,7 @@ final class Completion {
         if (rest.isEmpty()) {
             found.addAll(CommandNames.subcommands(command));
         }
-        return found;
+        return List.copyOf(found);
     }
 
     /** Follows the flag parser: a flag's value may be the next word, and flags end at the first argument. */

@@ -50,7 +50,7 @@ enum Flattening {
                 parts.add(new Node.Item(item.keys(), element));
             }
         }
-        return parts;
+        return List.copyOf(parts);
     }
 
     private Node flattenChildren(Node node) {

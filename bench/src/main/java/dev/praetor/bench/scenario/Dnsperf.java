@@ -47,7 +47,7 @@ public record Dnsperf(String name, int instances, int inFlight, Load loadSetting
             List<Measurement> results = new ArrayList<>();
             results.add(new Measurement(name + ": CPU per response", "us", usage.cpuMicros() / completed, budget));
             results.add(new Measurement(name + ": rate", "1/s", number(RATE, output)));
-            return results;
+            return List.copyOf(results);
         } finally {
             Files.delete(queries);
         }

@@ -280,7 +280,7 @@ public final class LocalCluster {
         }
         List<LocalConsensus> result = new ArrayList<>(running.values());
         result.remove(running.get(id));
-        return result;
+        return List.copyOf(result);
     }
 
     @GuardedBy("this")

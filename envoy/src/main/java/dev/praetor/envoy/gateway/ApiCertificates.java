@@ -13,6 +13,7 @@ import dev.praetor.model.config.gateway.GatewayTLSSDSConfig;
 import dev.praetor.model.config.gateway.InlineCertificateConfigEntry;
 import dev.praetor.model.config.gateway.ListenerTls;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -147,7 +148,7 @@ record ApiCertificates(
                 new Choice(
                         files.size() == 1 ? files.getFirst() : "default",
                         files.isEmpty() ? tls.leaf(reader, leaf) : tls.secrets(files)));
-        return choices;
+        return Collections.unmodifiableMap(choices);
     }
 
     private static Optional<ConfigEntry> read(Reader reader, ResourceReference reference) {

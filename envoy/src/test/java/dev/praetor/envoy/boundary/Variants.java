@@ -8,6 +8,7 @@ import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -136,7 +137,7 @@ final class Variants {
         add(
                 site.whole(),
                 values,
-                Stream.concat(elements.stream(), elements.stream()).toList());
+                Collections.nCopies(2, elements).stream().flatMap(List::stream).toList());
         for (int i = 0; i < elements.size(); i++) {
             int position = i;
             Site inside = site.inside("[" + i + "]", value -> {

@@ -67,7 +67,7 @@ final class AutopilotDecisions {
             }
             removals.add(server.known());
         }
-        return removals;
+        return List.copyOf(removals);
     }
 
     /** Returns the other healthy, working voters if some voter is impaired. Otherwise Raft may choose any voter. */

@@ -141,7 +141,7 @@ final class HeartbeatReceiver {
                 responses.add(() -> query.reply().succeed(found));
             }
             rivalQueries = List.of();
-            return responses;
+            return List.copyOf(responses);
         }
 
         boolean isHeldBy(byte[] secret) {

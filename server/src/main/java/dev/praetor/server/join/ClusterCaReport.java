@@ -63,6 +63,6 @@ public final class ClusterCaReport {
             findings.add(problem.observed(
                     "The cluster CA is valid only until " + expiry + "; agents cannot connect after that"));
         }
-        return findings;
+        return List.copyOf(findings);
     }
 }

@@ -106,7 +106,7 @@ record KeyChecks(StateReader state, Authorizer authorizer, boolean keyList) {
             observed.add(Problem.INVALID_VALUES.observed(
                     join(invalid, invalid.size() < InvalidValues.MAX_FOUND ? "" : "at least ") + rest));
         }
-        return observed;
+        return List.copyOf(observed);
     }
 
     private String describe(Invalid invalid) {

@@ -144,7 +144,7 @@ public final class GatewayLinks {
                 gateways.add(entry.name());
             }
         }
-        return gateways;
+        return List.copyOf(gateways);
     }
 
     /** Returns whether any terminating gateway has a wildcard. */

@@ -59,7 +59,7 @@ final class LockFacts {
         if (holder != null) {
             addSession(state, holder, facts);
         }
-        return facts;
+        return List.copyOf(facts);
     }
 
     private static void addSession(StateReader state, Session session, List<Fact> facts) {

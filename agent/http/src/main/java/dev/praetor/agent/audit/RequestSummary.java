@@ -6,6 +6,7 @@ import dev.praetor.agent.http.PathSecrets;
 import dev.praetor.base.go.GoAddress;
 import dev.praetor.base.text.Excerpt;
 import java.net.InetSocketAddress;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -83,7 +84,7 @@ record RequestSummary(
                 recorded.put(name, Excerpt.of(PATH_SECRETS.parameter(name, value, token), MAX_VALUE_LENGTH));
             }
         }
-        return recorded;
+        return Collections.unmodifiableMap(recorded);
     }
 
     private static String field(String text, String token) {

@@ -67,7 +67,7 @@ final class WatchParameters {
             strings.add(text);
         }
         remaining.remove(name);
-        return strings;
+        return List.copyOf(strings);
     }
 
     /** Returns a raw value without removing it. */

@@ -37,7 +37,7 @@ record ExportedEntry(String key, String flags, String value) {
             }
             entries.add(entry(fields));
         }
-        return entries;
+        return List.copyOf(entries);
     }
 
     private static ExportedEntry entry(Map<?, ?> fields) {

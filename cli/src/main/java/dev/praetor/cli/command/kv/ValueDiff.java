@@ -31,12 +31,12 @@ final class ValueDiff {
             lines.add(LineDiff.counts(changed));
         }
         if (from.isEmpty() || to.isEmpty()) {
-            return lines;
+            return List.copyOf(lines);
         }
         note(lines, from.startsWith(BYTE_ORDER_MARK), to.startsWith(BYTE_ORDER_MARK), "a byte order mark");
         note(lines, from.contains("\r\n"), to.contains("\r\n"), "CRLF line endings");
         note(lines, from.endsWith("\n"), to.endsWith("\n"), "a final line ending");
-        return lines.isEmpty() ? List.of("(only line endings change)") : lines;
+        return lines.isEmpty() ? List.of("(only line endings change)") : List.copyOf(lines);
     }
 
     /** Returns null for binary data, which includes UTF-16. */

@@ -85,7 +85,7 @@ record HttpPreflight(ConsulClient agent, Terminal terminal) {
                 attempt("services", "warn", () -> Warnings.services(registrations(agents))),
                 attempt("locality", "warn", () -> Warnings.locality(nodes(), names(agents))),
                 attempt("addresses", "warn", () -> Warnings.addresses(agents, dialingPeers(), proxyNodes()))));
-        return findings;
+        return List.copyOf(findings);
     }
 
     /** Compares the new servers' configuration with the agent's, if that is one of Consul's servers. */

@@ -42,7 +42,7 @@ final class SnapshotChecks {
             findings.addFirst(Finding.ok(
                     "snapshot",
                     "Praetor can load the snapshot, which holds " + Progress.bytes(size, 0) + " uncompressed"));
-            return findings;
+            return List.copyOf(findings);
         } catch (IOException e) {
             return List.of(Finding.fail(
                     "snapshot",

@@ -92,7 +92,7 @@ final class ProxyChecks {
         if (findings.stream().allMatch(Finding::isPassed)) {
             findings.add(Finding.passed("Upstream resources are valid"));
         }
-        return findings;
+        return List.copyOf(findings);
     }
 
     private static Finding endpoints(Node cluster, String description, List<Node> statuses) {

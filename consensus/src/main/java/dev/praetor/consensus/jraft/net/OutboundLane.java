@@ -28,7 +28,7 @@ final class OutboundLane {
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.raft");
 
     /** The timeout for connecting, including the handshakes. TLS takes seconds in a cold JVM with little CPU. */
-    private static final long CONNECT_NANOS = 15_000_000_000L;
+    private static final long CONNECT_MILLIS = 15_000;
     /** The backoff after a failed connection attempt. */
     private static final long BACKOFF_NANOS = 100_000_000L;
     /** A connection is considered dead if it is silent for this long while a response is due. */
@@ -173,12 +173,11 @@ final class OutboundLane {
         loop.schedule(
                 () -> {
                     if (connecting && attempt == attempts) {
-                        dropConnection("no connection to " + address + " within "
-                                + TimeUnit.NANOSECONDS.toMillis(CONNECT_NANOS) + " ms");
+                        dropConnection("no connection to " + address + " within " + CONNECT_MILLIS + " ms");
                     }
                 },
-                CONNECT_NANOS,
-                TimeUnit.NANOSECONDS);
+                CONNECT_MILLIS,
+                TimeUnit.MILLISECONDS);
     }
 
     private Future<Channel> dial(String address) {

@@ -44,7 +44,7 @@ final class Environment {
         for (String each : addresses.split(",", -1)) {
             parsed.add(parse(each.strip(), "The system property " + ADDRESSES));
         }
-        return parsed;
+        return List.copyOf(parsed);
     }
 
     private Address address() {

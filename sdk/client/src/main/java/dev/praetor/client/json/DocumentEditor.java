@@ -159,7 +159,7 @@ public final class DocumentEditor {
                                     + newValue(element, members.get(0).tree())
                             : member(members.get(origins[i]), element)));
         }
-        return parts;
+        return List.copyOf(parts);
     }
 
     /** A new record spells its fields like another one in the same list or map. */

@@ -80,7 +80,7 @@ record Claims(
             }
             audience.add(text);
         }
-        return audience;
+        return List.copyOf(audience);
     }
 
     private static long time(JsonObject all, String name) throws MethodException {

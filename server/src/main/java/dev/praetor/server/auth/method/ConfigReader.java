@@ -70,7 +70,7 @@ final class ConfigReader {
         for (Object each : values) {
             strings.add(string(name + "[" + strings.size() + "]", each));
         }
-        return strings;
+        return List.copyOf(strings);
     }
 
     /** Returns a map sorted by key, empty if absent. */

@@ -78,7 +78,7 @@ final class VaultTls {
                     found.addAll(CaCertificates.readFile(entry));
                 }
             }
-            return found;
+            return List.copyOf(found);
         } catch (IOException | UncheckedIOException | InvalidPathException | TlsException unusable) {
             return List.of();
         }

@@ -52,7 +52,8 @@ final class Order {
             case "type" -> Comparator.comparingInt(each -> each.subnet().width());
             default -> throw new TemplateException("unknown sort type: " + GoQuote.quote(criterion));
         };
-        return reverse ? (a, b) -> -order.compare(a, b) : order;
+        // reversed() would swap the arguments, which gives another result because byPrivate is not symmetric.
+        return reverse ? (a, b) -> Integer.compare(0, order.compare(a, b)) : order;
     }
 
     private static int byAddress(InterfaceAddress a, InterfaceAddress b) {

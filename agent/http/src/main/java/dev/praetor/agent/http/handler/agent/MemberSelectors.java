@@ -32,7 +32,7 @@ final class MemberSelectors {
             for (byte each : GoAddress.of(address).getAddress()) {
                 bytes.add(each & 0xff);
             }
-            return bytes;
+            return List.copyOf(bytes);
         } catch (IllegalArgumentException notAnAddress) {
             return List.of();
         }
