@@ -1,6 +1,6 @@
 module fleet
 
-go 1.22
+go 1.27
 
 require github.com/hashicorp/serf v0.10.1
 

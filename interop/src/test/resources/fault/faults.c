@@ -5,7 +5,7 @@
  * PRAETOR_FAULT_DIRECTORY limits disk faults to one directory. PRAETOR_FAULT_JOURNAL is a file that gets a record (device, inode, length)
  * for every sync, with the file's length before the sync. Data beyond that length would not survive a power loss.
  *
- * Build: cc -shared -fPIC -O2 -o libfaults.so faults.c -ldl
+ * Build: cc -std=c23 -shared -fPIC -O2 -o libfaults.so faults.c -ldl
  */
 #define _GNU_SOURCE
 #include <dlfcn.h>
@@ -56,7 +56,7 @@ static void *next(const char *name) {
     return dlsym(RTLD_NEXT, name);
 }
 
-__attribute__((constructor)) static void begin(void) {
+[[gnu::constructor]] static void begin() {
     real_fsync = next("fsync");
     real_fdatasync = next("fdatasync");
     real_write = next("write");
@@ -67,10 +67,10 @@ __attribute__((constructor)) static void begin(void) {
     real_posix_fallocate = next("posix_fallocate64");
     real_clock_gettime = next("clock_gettime");
     const char *control = getenv("PRAETOR_FAULT_CONTROL");
-    if (control != NULL) {
+    if (control != nullptr) {
         int file = open(control, O_RDWR | O_CLOEXEC);
         if (file >= 0) {
-            void *page = mmap(NULL, 4096, PROT_READ | PROT_WRITE, MAP_SHARED, file, 0);
+            void *page = mmap(nullptr, 4096, PROT_READ | PROT_WRITE, MAP_SHARED, file, 0);
             if (page != MAP_FAILED) {
                 words = page;
             }
@@ -78,19 +78,19 @@ __attribute__((constructor)) static void begin(void) {
         }
     }
     directory = getenv("PRAETOR_FAULT_DIRECTORY");
-    directory_length = directory == NULL ? 0 : strlen(directory);
+    directory_length = directory == nullptr ? 0 : strlen(directory);
     const char *journal_name = getenv("PRAETOR_FAULT_JOURNAL");
-    if (journal_name != NULL) {
+    if (journal_name != nullptr) {
         journal = open(journal_name, O_WRONLY | O_APPEND | O_CREAT | O_CLOEXEC, 0600);
     }
 }
 
 /* Returns whether a file is in the fault directory. Called only while a fault is active. */
-static int in_fault_directory(int file) {
+static bool in_fault_directory(int file) {
     char link[64];
     char path[PATH_MAX];
-    if (directory == NULL) {
-        return 0;
+    if (directory == nullptr) {
+        return false;
     }
     snprintf(link, sizeof link, "/proc/self/fd/%d", file);
     ssize_t length = readlink(link, path, sizeof path - 1);
@@ -99,7 +99,7 @@ static int in_fault_directory(int file) {
 
 static int sync_with(int (*real)(int), int file) {
     struct stat before;
-    int known = journal >= 0 && fstat(file, &before) == 0 && S_ISREG(before.st_mode);
+    bool known = journal >= 0 && fstat(file, &before) == 0 && S_ISREG(before.st_mode);
     words[SYNCS]++;
     int64_t delay = words[SYNC_DELAY_MICROS];
     int64_t error = words[SYNC_ERRNO];
@@ -139,15 +139,15 @@ int fdatasync(int file) {
 }
 
 /* Returns whether a write to this file must fail, as on a full disk, and sets errno if so. */
-static int write_fails(int file) {
+static bool write_fails(int file) {
     int64_t error = words[WRITE_ERRNO];
     struct stat found;
     if (error == 0 || fstat(file, &found) != 0 || !S_ISREG(found.st_mode) || !in_fault_directory(file)) {
-        return 0;
+        return false;
     }
     words[WRITES_HIT]++;
     errno = (int) error;
-    return 1;
+    return true;
 }
 
 ssize_t write(int file, const void *bytes, size_t count) {
@@ -194,9 +194,8 @@ int clock_gettime(clockid_t clock, struct timespec *now) {
     return result;
 }
 
-int gettimeofday(struct timeval *now, void *zone) {
+int gettimeofday(struct timeval *now, [[maybe_unused]] void *zone) {
     struct timespec precise;
-    (void) zone;
     if (clock_gettime(CLOCK_REALTIME, &precise) != 0) {
         return -1;
     }
@@ -208,7 +207,7 @@ int gettimeofday(struct timeval *now, void *zone) {
 time_t time(time_t *result) {
     struct timespec precise;
     clock_gettime(CLOCK_REALTIME, &precise);
-    if (result != NULL) {
+    if (result != nullptr) {
         *result = precise.tv_sec;
     }
     return precise.tv_sec;

@@ -7,7 +7,7 @@
  * Creates the device, prints "ready", and exits when standard input is closed. Needs /dev/net/tun and permission to create devices, which
  * unprivileged users have in their own network namespaces.
  *
- * Build: cc -O2 -o wideline wideline.c
+ * Build: cc -std=c23 -O2 -o wideline wideline.c
  */
 #define _GNU_SOURCE
 #include <errno.h>
@@ -24,9 +24,9 @@
 #include <unistd.h>
 
 /* The maximum number of packets in flight. Further packets are dropped, as in a router with a full buffer. */
-#define MAX_PACKETS 4096
-#define MAX_PACKET_BYTES 2048
-#define READ_BATCH 64
+static constexpr int MAX_PACKETS = 4096;
+static constexpr int MAX_PACKET_BYTES = 2048;
+static constexpr int READ_BATCH = 64;
 
 struct packet {
     int64_t due; /* nanoseconds */
@@ -43,14 +43,14 @@ static int64_t delay;
 static uint64_t lost_of_10000;
 static uint64_t random_state;
 
-static int64_t now(void) {
+static int64_t now() {
     struct timespec time;
     clock_gettime(CLOCK_MONOTONIC, &time);
     return (int64_t) time.tv_sec * 1000000000 + time.tv_nsec;
 }
 
 /* SplitMix64, for reproducible packet loss. */
-static uint64_t next_random(void) {
+static uint64_t next_random() {
     uint64_t mixed = random_state += 0x9e3779b97f4a7c15;
     mixed = (mixed ^ mixed >> 30) * 0xbf58476d1ce4e5b9;
     mixed = (mixed ^ mixed >> 27) * 0x94d049bb133111eb;
@@ -67,31 +67,31 @@ static int make_device(const char *name) {
     return ioctl(device, TUNSETIFF, &request) < 0 ? -1 : device;
 }
 
-/* Reads one packet from the device. Returns 0 if there is none. */
-static int read_packet(int device) {
+/* Reads one packet from the device. Returns false if there is none. */
+static bool read_packet(int device) {
     struct packet *next = &ring[(oldest + held) % (MAX_PACKETS + 1)];
     next->length = read(device, next->bytes, MAX_PACKET_BYTES);
     if (next->length <= 0) {
-        return 0;
+        return false;
     }
     next->due = now() + delay;
     if (next_random() % 10000 >= lost_of_10000 && held < MAX_PACKETS) {
         held++;
     }
-    return 1;
+    return true;
 }
 
-/* Delivers the oldest packet. Returns 0 if no packet is due. */
-static int deliver_packet(int device) {
+/* Delivers the oldest packet. Returns false if no packet is due. */
+static bool deliver_packet(int device) {
     if (held == 0 || ring[oldest].due > now()) {
-        return 0;
+        return false;
     }
     if (write(device, ring[oldest].bytes, (size_t) ring[oldest].length) < 0) {
         /* A packet that the kernel rejects counts as lost. */
     }
     oldest = (oldest + 1) % (MAX_PACKETS + 1);
     held--;
-    return 1;
+    return true;
 }
 
 int main(int count, char **arguments) {
@@ -99,9 +99,9 @@ int main(int count, char **arguments) {
         fprintf(stderr, "usage: wideline DEVICE DELAY_MICROS LOST_OF_10000 SEED\n");
         return 2;
     }
-    delay = strtoll(arguments[2], NULL, 10) * 1000;
-    lost_of_10000 = strtoull(arguments[3], NULL, 10);
-    random_state = strtoull(arguments[4], NULL, 10);
+    delay = strtoll(arguments[2], nullptr, 10) * 1000;
+    lost_of_10000 = strtoull(arguments[3], nullptr, 10);
+    random_state = strtoull(arguments[4], nullptr, 10);
     int device = make_device(arguments[1]);
     if (device < 0) {
         fprintf(stderr, "/dev/net/tun: %s\n", strerror(errno));
@@ -118,7 +118,7 @@ int main(int count, char **arguments) {
         }
         int64_t left = held == 0 ? 0 : ring[oldest].due - now();
         struct timespec pause = {.tv_nsec = left > 0 ? left % 1000000000 : 0, .tv_sec = left > 0 ? left / 1000000000 : 0};
-        if (ppoll(sources, 2, held == 0 ? NULL : &pause, NULL) < 0 && errno != EINTR) {
+        if (ppoll(sources, 2, held == 0 ? nullptr : &pause, nullptr) < 0 && errno != EINTR) {
             return 1;
         }
     }

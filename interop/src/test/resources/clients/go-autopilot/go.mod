@@ -1,6 +1,6 @@
 module praetor.dev/interop/autopilot
 
-go 1.23.8
+go 1.27
 
 require github.com/hashicorp/consul/api v1.32.1
 

@@ -45,7 +45,7 @@ final class CCompiler {
         }
         Path target = directory.resolve(outputName);
         List<String> command =
-                new ArrayList<>(List.of(compiler.get(), "-O2", "-o", target.toString(), source.toString()));
+                new ArrayList<>(List.of(compiler.get(), "-std=c23", "-O2", "-o", target.toString(), source.toString()));
         command.addAll(List.of(options));
         Programs.run(command);
         return Optional.of(target);
