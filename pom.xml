@@ -247,29 +247,29 @@
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
-    <awaitility.version>4.3.0</awaitility.version>
+    <awaitility.version>4.4.1</awaitility.version>
     <archunit.version>1.5.1</archunit.version>
     <re2j.version>1.9</re2j.version>
     <scram.version>3.4</scram.version>
     <dnsjava.version>3.7.1</dnsjava.version>
     <bouncycastle.version>1.87</bouncycastle.version>
-    <aws.version>2.61.7</aws.version>
+    <aws.version>2.61.10</aws.version>
     <jackson-toml.version>3.3.1</jackson-toml.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
-    <msgpack.version>0.9.12</msgpack.version>
-    <json-schema-validator.version>2.0.8</json-schema-validator.version>
+    <msgpack.version>0.9.15</msgpack.version>
+    <json-schema-validator.version>3.0.9</json-schema-validator.version>
     <swagger-parser-v3.version>2.1.49</swagger-parser-v3.version>
-    <kiwi.consul-client.version>1.6.0</kiwi.consul-client.version>
+    <kiwi.consul-client.version>1.12.2</kiwi.consul-client.version>
     <jagged.version>1.0.0</jagged.version>
     <jose4j.version>0.9.7</jose4j.version>
     <jraft.version>1.4.1</jraft.version>
     <!-- Used for both the runtime library and protoc. -->
-    <protobuf.version>3.25.9</protobuf.version>
+    <protobuf.version>4.37.1</protobuf.version>
     <!-- The tests use grpc-java as a client of Praetor's gRPC server. -->
-    <grpc.version>1.85.1</grpc.version>
-    <spring-boot.version>4.2.0</spring-boot.version>
+    <grpc.version>1.86.0</grpc.version>
+    <spring-boot.version>4.2.1</spring-boot.version>
     <!-- The version that this release of Spring Boot uses. -->
-    <spring.version>7.1.0</spring.version>
+    <spring.version>7.1.1</spring.version>
     <commons-lang3.version>3.22.0</commons-lang3.version>
     <commons-io.version>2.22.0</commons-io.version>
     <jctools.version>4.0.7</jctools.version>
@@ -278,8 +278,8 @@
     <rocksdb.version>9.0.1</rocksdb.version>
     <!-- This jar has the libraries for x86-64 and arm64. The profiles macos and windows select others. -->
     <rocksdb.classifier>linux64</rocksdb.classifier>
-    <errorprone.version>2.50.0</errorprone.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <!--
       Error Prone's most expensive checks for libraries that this project does not use. They cannot find anything, yet they take a sixth
       of its time. Remove a library's line when code starts to use it.
@@ -645,7 +645,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <argLine>${test.flags}</argLine>
             <!-- These tests bypass the binary's entry point, where MessageLocale keeps system errors in English. -->
@@ -665,7 +665,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <argLine>${test.flags}</argLine>
             <excludedGroups>${test.excluded}</excludedGroups>
@@ -710,7 +710,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
           <executions>
             <execution>
               <!-- Modules with a Javadoc jar bind this execution to a phase before package. -->
@@ -742,7 +742,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-enforcer-plugin</artifactId>
-          <version>3.5.0</version>
+          <version>3.8.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -758,7 +758,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-source-plugin</artifactId>
-          <version>3.4.0</version>
+          <version>3.5.0</version>
           <executions>
             <execution>
               <id>sources</id>
@@ -798,16 +798,37 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.6.4</version>
+          <version>3.8.1</version>
         </plugin>
         <plugin>
           <groupId>io.github.ascopes</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
-          <version>2.13.0</version>
+          <version>5.1.14</version>
         </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>maven-version</id>
+            <inherited>false</inherited>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <requireMavenVersion>
+                  <version>[3.10,)</version>
+                  <message>Building Praetor requires Maven 3.10 or newer, but this is ${maven.version}. Download it from https://maven.apache.org/download.cgi.</message>
+                </requireMavenVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-toolchains-plugin</artifactId>

@@ -5,10 +5,6 @@
 output=$top/build/distribution/target
 home=$output/praetor
 
-# Maven's package name if it is missing, for the launcher's installation advice.
-maven=
-command -v mvn >/dev/null 2>&1 || maven=' maven'
-
 # Succeeds if there is a build that may be run as it is.
 fresh() {
     [ -f "$home/built" ] || return 1
@@ -21,11 +17,13 @@ fresh() {
 }
 
 build() {
-    if [ -n "$maven" ]; then
-        say 'building Praetor requires Maven 3.8 or newer.'
-        advise
-        exit 1
-    fi
+    # The POM has the same rule, but Maven 3.8 cannot load the plugin that enforces it.
+    case $(JAVA_HOME=$jdk mvn -B --version 2>/dev/null) in
+        '' | *'Apache Maven 3.'[0-9].*)
+            say 'building Praetor requires Maven 3.10 or newer. Download it from https://maven.apache.org/download.cgi, and add its bin directory to PATH.'
+            exit 1
+            ;;
+    esac
     if ! [ -x "$jdk/bin/javac" ]; then
         say "$jdk has no Java compiler, so building Praetor requires a full JDK."
         advise

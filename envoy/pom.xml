@@ -30,7 +30,7 @@
     <dependency>
       <groupId>com.google.api.grpc</groupId>
       <artifactId>proto-google-common-protos</artifactId>
-      <version>2.29.0</version>
+      <version>2.85.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>

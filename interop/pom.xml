@@ -103,18 +103,12 @@
       <artifactId>grpc-stub</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- The OpenAPI validators use the Consul client's version of Jackson. -->
     <dependency>
       <groupId>com.networknt</groupId>
       <artifactId>json-schema-validator</artifactId>
       <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>com.fasterxml.jackson.core</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
+    <!-- The OpenAPI parser uses the Consul client's version of Jackson. -->
     <dependency>
       <groupId>io.swagger.parser.v3</groupId>
       <artifactId>swagger-parser-v3</artifactId>

@@ -5,7 +5,7 @@
   <parent>
     <groupId>org.springframework.boot</groupId>
     <artifactId>spring-boot-starter-parent</artifactId>
-    <version>4.2.0</version>
+    <version>4.2.1</version>
     <relativePath/>
   </parent>
   <groupId>com.example</groupId>
@@ -16,7 +16,7 @@
     <java.version>17</java.version>
     <!-- Short runs are faster without the optimizing compiler. -->
     <argLine>-XX:TieredStopAtLevel=1</argLine>
-    <spring-cloud.version>2026.0.0</spring-cloud.version>
+    <spring-cloud.version>2026.0.1</spring-cloud.version>
   </properties>
   <dependencyManagement>
     <dependencies>

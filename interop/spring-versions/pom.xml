@@ -11,8 +11,10 @@
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <maven.compiler.release>17</maven.compiler.release>
-    <spring-boot.version>4.2.0</spring-boot.version>
-    <spring-cloud.version>2026.0.0</spring-cloud.version>
+    <spring-boot.version>4.2.1</spring-boot.version>
+    <spring-cloud.version>2026.0.1</spring-cloud.version>
+    <!-- This version needs Spring Boot 4. For Spring Boot 3.5, .ci/run selects an older one. -->
+    <jasypt.version>7.3.0</jasypt.version>
     <starter.tests>${project.basedir}/../../sdk/spring-boot-starter/src/test</starter.tests>
     <starter.skip>false</starter.skip>
     <praetor.test.jvm/>
@@ -94,7 +96,7 @@
     <dependency>
       <groupId>com.github.ulisesbocchio</groupId>
       <artifactId>jasypt-spring-boot</artifactId>
-      <version>4.0.4</version>
+      <version>${jasypt.version}</version>
     </dependency>
     <dependency>
       <groupId>org.springframework.cloud</groupId>
@@ -124,7 +126,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-resources-plugin</artifactId>
-        <version>3.3.1</version>
+        <version>3.5.0</version>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -152,7 +154,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
         <configuration>
           <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC -XX:TieredStopAtLevel=1 ${praetor.test.jvm}</argLine>
           <trimStackTrace>false</trimStackTrace>

@@ -13,7 +13,7 @@
   <description>Live configuration, service registration and load balancing for Spring Boot applications. Requires Java 17.</description>
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
-    <spring-cloud.version>5.1.0</spring-cloud.version>
+    <spring-cloud.version>5.1.1</spring-cloud.version>
   </properties>
   <!-- Spring Boot's BOM is not imported, because every build of any module would have to download and read it. -->
   <dependencies>
@@ -67,13 +67,13 @@
     <dependency>
       <groupId>io.projectreactor</groupId>
       <artifactId>reactor-core</artifactId>
-      <version>3.9.0</version>
+      <version>3.9.1</version>
       <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-core</artifactId>
-      <version>1.18.0</version>
+      <version>1.18.1</version>
       <optional>true</optional>
     </dependency>
     <dependency>

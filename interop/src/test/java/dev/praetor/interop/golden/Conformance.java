@@ -40,7 +40,7 @@ final class Conformance {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        root = SchemaRegistry.withDialect(Dialects.getOpenApi31()).getSchema(document);
+        root = SchemaRegistry.withDialect(Dialects.getOpenApi31()).getSchema(document.toString());
         document.get("paths").properties().stream()
                 .map(Map.Entry::getKey)
                 .sorted(Comparator.comparingInt(

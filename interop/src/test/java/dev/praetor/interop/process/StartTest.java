@@ -129,12 +129,12 @@ final class StartTest {
 
     @ParameterizedTest
     @CsvSource({
-        "debian, 12, 'apt update && apt install extrepo maven && extrepo enable zulu-openjdk && apt update && apt"
+        "debian, 12, 'apt update && apt install extrepo && extrepo enable zulu-openjdk && apt update && apt"
                 + " install zulu25-jdk-headless'",
-        "debian, 13, apt update && apt install openjdk-25-jdk-headless maven",
-        "ubuntu, 24.04, apt update && apt install openjdk-25-jdk-headless maven",
-        "alpine, 3.23, apk add openjdk25-jdk maven",
-        "macos, 26, brew install openjdk@25 maven"
+        "debian, 13, apt update && apt install openjdk-25-jdk-headless",
+        "ubuntu, 24.04, apt update && apt install openjdk-25-jdk-headless",
+        "alpine, 3.23, apk add openjdk25-jdk",
+        "macos, 26, brew install openjdk@25"
     })
     void missingJdkErrorShowsTheInstallCommand(String system, String version, String command)
             throws IOException, InterruptedException {
@@ -160,6 +160,28 @@ final class StartTest {
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).isEqualTo(1);
         assertThat(output).contains("no JDK 25").endsWith("praetor:   " + command + "\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', true", "3.8.7, true", "3.9.9, true", "3.10.0, false", "4.0.0, false"})
+    void launcherRejectsAMissingOrOldMavenBeforeItBuilds(String version, boolean rejected)
+            throws IOException, InterruptedException {
+        Path copy = Files.copy(Executable.root().resolve("praetor"), directory.resolve("praetor"));
+        Files.copy(
+                Executable.root().resolve("build/source-tree.sh"),
+                Files.createDirectory(directory.resolve("build")).resolve("source-tree.sh"));
+        if (!version.isEmpty()) {
+            Path maven = Files.writeString(directory.resolve("mvn"), "#!/bin/sh\necho Apache Maven " + version + "\n");
+            assertThat(maven.toFile().setExecutable(true)).isTrue();
+        }
+        String path = "PATH=" + directory + (version.isEmpty() ? "" : ":/usr/bin:/bin");
+        String jdk = "JAVA_HOME=" + System.getProperty("java.home");
+        Process process = new ProcessBuilder("env", "-i", path, jdk, "/bin/sh", copy.toString(), "version")
+                .redirectErrorStream(true)
+                .start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).isEqualTo(1);
+        assertThat(output).contains(rejected ? "requires Maven 3.10 or newer" : "building for the first time");
     }
 
     /** Returns the classes that a command of the unpacked archive loads. */

@@ -2,7 +2,6 @@ package dev.praetor.interop.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.ulisesbocchio.jasyptspringboot.annotation.EnableEncryptableProperties;
 import dev.praetor.client.Keys;
@@ -18,7 +17,6 @@ import java.net.Socket;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.jasypt.encryption.StringEncryptor;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,7 +24,7 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.cloud.context.refresh.ContextRefresher;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.util.ClassUtils;
+import org.springframework.test.util.ReflectionTestUtils;
 
 /** Libraries that replace the starter's property sources: Jasypt, and Spring Cloud's {@code /actuator/refresh}. */
 @PraetorTest
@@ -109,14 +107,10 @@ final class SharedEnvironmentTest {
 
     @Test
     void jasyptDecryptsChangesAndTheCopyStaysEncrypted(PraetorClient client, @TempDir Path directory) {
-        assumeTrue(
-                ClassUtils.isPresent("org.springframework.boot.env.EnvironmentPostProcessor", null),
-                "Jasypt does not start on this Spring Boot");
         String[] properties = {IMPORT, "jasypt.encryptor.password=test", "praetor.last-known=" + directory};
         ConfigurableApplicationContext context = applications.run(Encrypted.class, properties);
-        StringEncryptor encryptor = context.getBean(StringEncryptor.class);
 
-        client.keys().put("app/a.properties", "shop.limit=ENC(" + encryptor.encrypt("987654321") + ")");
+        client.keys().put("app/a.properties", "shop.limit=ENC(" + encrypt(context, "987654321") + ")");
         await().until(() -> limit(context) == 987654321);
         client.keys().put("app/shop/secret", "ENC(damaged)");
         awaitRejection(context);
@@ -128,8 +122,13 @@ final class SharedEnvironmentTest {
         client.keys().delete("app/shop/secret");
         ConfigurableApplicationContext restarted = applications.run(Encrypted.class, properties);
         assertThat(limit(restarted)).isEqualTo(987654321);
-        client.keys().put("app/a.properties", "shop.limit=ENC(" + encryptor.encrypt("7") + ")");
+        client.keys().put("app/a.properties", "shop.limit=ENC(" + encrypt(context, "7") + ")");
         await().until(() -> limit(context) == 7 && limit(restarted) == 7);
+    }
+
+    /** Uses reflection, because the encryptor's interface is in another package in Jasypt 4 than in Jasypt 7. */
+    private static String encrypt(ConfigurableApplicationContext context, String text) {
+        return ReflectionTestUtils.invokeMethod(context.getBean("lazyJasyptStringEncryptor"), "encrypt", text);
     }
 
     /** Returns a port that leads to the server, except during an {@link #outage}. */
