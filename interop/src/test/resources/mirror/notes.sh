@@ -12,7 +12,7 @@ ip link set lo up
 # stage [DIRECTORY]: starts a version as a copy of the directory, or of the live version, and enters it.
 stage() {
     PRAETOR_STAGED=$(mktemp -d $directory/version-XXXXXX)
-    cp -rL "${1-$current}/." "$PRAETOR_STAGED"
+    cp -RL "${1-$current}/." "$PRAETOR_STAGED"
     cd "$PRAETOR_STAGED"
 }
 

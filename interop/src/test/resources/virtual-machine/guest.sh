@@ -35,7 +35,7 @@ create_disk() {
     local root=$guest_files/root
     mkdir -p "$guest_files"/{root,upper,work}
     mount -t overlay -o "lowerdir=$(realpath base-system),upperdir=$guest_files/upper,workdir=$guest_files/work" overlay "$root"
-    cp -rL "$@" "$root/root"
+    cp -RL "$@" "$root/root"
     ssh-keygen -q -t ed25519 -N '' -f "$guest_files/key"
     install -D -m 600 "$guest_files/key.pub" "$root/root/.ssh/authorized_keys"
     echo "$guest_address $(cat "$root/etc/ssh/ssh_host_ed25519_key.pub")" >"$guest_files/known_hosts"
