@@ -107,6 +107,13 @@
       <groupId>com.networknt</groupId>
       <artifactId>json-schema-validator</artifactId>
       <scope>test</scope>
+      <exclusions>
+        <!-- Agents in the tests' process need the product's newer version. -->
+        <exclusion>
+          <groupId>tools.jackson.core</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <!-- The OpenAPI parser uses the Consul client's version of Jackson. -->
     <dependency>
