@@ -759,6 +759,13 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-source-plugin</artifactId>
           <version>3.5.0</version>
+          <configuration>
+            <!--
+              The check for an up-to-date jar walks every directory below a resource, and LICENSE is in the root of the checkout.
+              The walk fails if another module deletes a directory at that moment.
+            -->
+            <forceCreation>true</forceCreation>
+          </configuration>
           <executions>
             <execution>
               <id>sources</id>
