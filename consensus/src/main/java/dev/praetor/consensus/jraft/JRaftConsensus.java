@@ -3,6 +3,7 @@ package dev.praetor.consensus.jraft;
 import com.alipay.sofa.jraft.NodeManager;
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.core.ElectionTimeout;
+import com.alipay.sofa.jraft.core.LeaderLease;
 import com.alipay.sofa.jraft.core.LogCache;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.core.ReadIndexService;
@@ -271,6 +272,7 @@ public final class JRaftConsensus implements Consensus {
         generation.tick(nowNanos);
         disk.tick(nowNanos);
         commits.tick(nowNanos, new UnlockedNode(node).firstUncommitted());
+        LeaderLease.endIfFollower(node);
         if (disk.isBypassed()) {
             proposer.abandonAll();
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alipay.sofa.jraft.core.BatchAppender;
 import com.alipay.sofa.jraft.core.ElectionTimeout;
+import com.alipay.sofa.jraft.core.LeaderLease;
 import com.alipay.sofa.jraft.core.LogCache;
 import com.alipay.sofa.jraft.core.ReadIndexService;
 import com.alipay.sofa.jraft.core.UnlockedNode;
@@ -59,6 +60,7 @@ class PatchesTest {
             classes = {
                 BatchAppender.class,
                 ElectionTimeout.class,
+                LeaderLease.class,
                 LogCache.class,
                 ReadIndexService.class,
                 UnlockedNode.class
@@ -100,6 +102,8 @@ class PatchesTest {
         "core/NodeImpl, randomTimeout, RaftOptions.getMaxElectionDelayMs",
         "util/RepeatedTimer, schedule, RepeatedTimer.adjustTimeout",
         "core/NodeImpl, isCurrentLeaderValid, NodeOptions.getElectionTimeoutMs",
+        "core/NodeImpl, isCurrentLeaderValid, NodeImpl.lastLeaderTimestamp",
+        "core/NodeImpl, checkDeadNodes0, 9223372036854775807",
         "core/NodeImpl, checkDeadNodes0, NodeOptions.getLeaderLeaseTimeoutMs",
         "core/NodeImpl, checkLeaderLease, NodeOptions.getLeaderLeaseTimeoutMs",
         "util/Utils, <clinit>, jraft.max_collector_size_per_thread",

@@ -38,6 +38,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.commons.io.FileUtils;
 
@@ -72,6 +73,9 @@ final class DurableCluster implements AutoCloseable {
     interface NoticeLoss {
         boolean drops(String from, String to, AppendEntriesRequest notice);
     }
+
+    /** Sees each append request before the network decides whether to drop it. */
+    volatile Consumer<AppendEntriesRequest> onAppend = _ -> {};
 
     /** The election timeout of the members that start from now on. */
     Duration electionTimeout = JRaftSettings.electionTimeout(1);
@@ -265,8 +269,11 @@ final class DurableCluster implements AutoCloseable {
                 byte[] request,
                 Duration timeout,
                 RaftTransport.ResponseCallback response) {
-            if (loss.drops(from, to, kind, request.length)
-                    || (kind == RaftMessage.APPEND && dropsNotice(from, to, request))) {
+            AppendEntriesRequest append = kind == RaftMessage.APPEND ? parseAppend(request) : null;
+            if (append != null) {
+                onAppend.accept(append);
+            }
+            if (loss.drops(from, to, kind, request.length) || (append != null && dropsNotice(from, to, append))) {
                 timers.schedule(timeout, () -> response.failed("lost", true));
                 return;
             }
@@ -274,10 +281,13 @@ final class DurableCluster implements AutoCloseable {
         }
 
         /** A probe has no entries either, but it has an empty data field. */
-        private boolean dropsNotice(String from, String to, byte[] request) {
+        private boolean dropsNotice(String from, String to, AppendEntriesRequest append) {
+            return append.getEntriesCount() == 0 && !append.hasData() && noticeLoss.drops(from, to, append);
+        }
+
+        private static AppendEntriesRequest parseAppend(byte[] request) {
             try {
-                AppendEntriesRequest append = AppendEntriesRequest.parseFrom(request);
-                return append.getEntriesCount() == 0 && !append.hasData() && noticeLoss.drops(from, to, append);
+                return AppendEntriesRequest.parseFrom(request);
             } catch (IOException malformed) {
                 throw new AssertionError(malformed);
             }

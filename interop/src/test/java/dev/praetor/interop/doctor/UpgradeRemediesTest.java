@@ -54,6 +54,8 @@ final class UpgradeRemediesTest extends RemedyScenarios {
         Node s2 = join("s2", true);
         try (TestAgent _ = s2.launch(old.executable())) {
             awaitPromotion("s2");
+            // Waits for the promotion to commit. If s2 stopped earlier, the old release on s1 would never campaign.
+            doctor.prepare("kv", "put", "promoted", "yes");
             assertHasData(s2);
         }
 

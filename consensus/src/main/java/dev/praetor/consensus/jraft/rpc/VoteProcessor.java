@@ -1,8 +1,8 @@
 package dev.praetor.consensus.jraft.rpc;
 
-import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.core.State;
+import com.alipay.sofa.jraft.core.Voters;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.rpc.RaftServerService;
 import com.alipay.sofa.jraft.rpc.RpcRequestClosure;
@@ -10,6 +10,7 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteResponse;
 import com.alipay.sofa.jraft.rpc.impl.core.RequestVoteRequestProcessor;
 import com.google.protobuf.Message;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -68,13 +69,16 @@ final class VoteProcessor extends RequestVoteRequestProcessor {
         return state == State.STATE_LEADER || state == State.STATE_TRANSFERRING;
     }
 
-    /** A member without a configuration accepts any candidate. */
+    /**
+     * A member without a configuration accepts any candidate. A voter that is being removed is still eligible, because
+     * it may be the only member whose log is new enough to win.
+     */
     private static boolean isEligible(RaftServerService service, String candidate) {
         if (!(service instanceof NodeImpl node)) {
             return true;
         }
-        Configuration voters = node.getCurrentConf();
+        Set<PeerId> voters = Voters.of(node).all();
         PeerId peer = new PeerId();
-        return voters == null || voters.isEmpty() || !peer.parse(candidate) || voters.contains(peer);
+        return voters.isEmpty() || !peer.parse(candidate) || voters.contains(peer);
     }
 }
