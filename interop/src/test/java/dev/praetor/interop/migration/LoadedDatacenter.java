@@ -90,17 +90,10 @@ final class LoadedDatacenter implements AutoCloseable {
 
     /** Moves the datacenter through a follower, and checks the writes. */
     void move(String direction) {
-        Machine follower = praetor.stream()
-                .filter(server -> !server.isLeader())
-                .findFirst()
-                .orElseThrow();
-        // The operation outlasts a request that times out, and the next request joins it.
-        HttpResponse<String> response = Awaitility.await()
-                .atMost(Duration.ofMinutes(5))
-                .pollDelay(Duration.ZERO)
-                .until(
-                        () -> follower.send("PUT", API + "/" + direction, LONG_PAUSE),
-                        each -> !each.body().contains("i/o deadline reached"));
+        HttpResponse<String> response = tryToMove(direction);
+        if (response.body().contains(MigratingDatacenter.REDIRECT_UNDONE)) {
+            response = tryToMove(direction);
+        }
         assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
         assertThat(Machine.field(response.body(), "Phase")).isEqualTo(direction.equals("run") ? "active" : "standby");
         if (direction.equals("run")) {
@@ -109,6 +102,20 @@ final class LoadedDatacenter implements AutoCloseable {
                     .isEqualTo("equal");
         }
         verify();
+    }
+
+    private HttpResponse<String> tryToMove(String direction) {
+        Machine follower = praetor.stream()
+                .filter(server -> !server.isLeader())
+                .findFirst()
+                .orElseThrow();
+        // The operation outlasts a request that times out, and the next request joins it.
+        return Awaitility.await()
+                .atMost(Duration.ofMinutes(5))
+                .pollDelay(Duration.ZERO)
+                .until(
+                        () -> follower.send("PUT", API + "/" + direction, LONG_PAUSE),
+                        each -> !each.body().contains("i/o deadline reached"));
     }
 
     /** Brings the datacenter to the phase in which this direction starts. */

@@ -24,6 +24,9 @@ import org.awaitility.core.ThrowingRunnable;
  * share their CA. Each agent's output is in {@code NAME.log} there. Owned by the test thread.
  */
 final class MigratingDatacenter implements AutoCloseable {
+    /** The error if Consul's anti-entropy runs just before the pause. It says to try again, so the tests do, once. */
+    static final String REDIRECT_UNDONE = "Consul has sent its own addresses to its peers again";
+
     private static final Pattern LOST_SNAPSHOT =
             Pattern.compile("500 \\(failed to decode response: .*connection reset by peer");
 
@@ -245,11 +248,17 @@ final class MigratingDatacenter implements AutoCloseable {
 
     /** Runs {@code migrate run} or {@code migrate back}, with a pause that suits an overloaded machine. */
     void migrate(String direction) {
+        ExternalProgram.Result result = tryToMigrate(direction);
+        if (result.output().contains(REDIRECT_UNDONE)) {
+            result = tryToMigrate(direction);
+        }
+        result.assertSuccess();
+    }
+
+    private ExternalProgram.Result tryToMigrate(String direction) {
         // Only detects a hang. The command changes the servers one by one, and ten of them can share two cores.
         Duration timeout = Duration.ofMinutes(5);
-        leaderOf(praetorServers)
-                .run(timeout, "migrate", direction, "-max-pause=30s")
-                .assertSuccess();
+        return leaderOf(praetorServers).run(timeout, "migrate", direction, "-max-pause=30s");
     }
 
     /** Runs {@code migrate check} against an agent, asserts that it finds nothing to fix, and returns its output. */
