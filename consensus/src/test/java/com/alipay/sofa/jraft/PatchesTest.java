@@ -103,7 +103,7 @@ class PatchesTest {
         "util/RepeatedTimer, schedule, RepeatedTimer.adjustTimeout",
         "core/NodeImpl, isCurrentLeaderValid, NodeOptions.getElectionTimeoutMs",
         "core/NodeImpl, isCurrentLeaderValid, NodeImpl.lastLeaderTimestamp",
-        "core/NodeImpl, checkDeadNodes0, 9223372036854775807",
+        "core/NodeImpl, checkDeadNodes0, 9223372036854775807", // Long.MAX_VALUE, the lease of a sole voter
         "core/NodeImpl, checkDeadNodes0, NodeOptions.getLeaderLeaseTimeoutMs",
         "core/NodeImpl, checkLeaderLease, NodeOptions.getLeaderLeaseTimeoutMs",
         "util/Utils, <clinit>, jraft.max_collector_size_per_thread",
