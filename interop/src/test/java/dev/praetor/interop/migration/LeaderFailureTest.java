@@ -29,17 +29,17 @@ final class LeaderFailureTest {
 
     @Test
     void praetorLeaderDiesDuringRun() {
-        killAtEachStep("run", RUN, datacenter -> leaderOf(datacenter.praetor));
+        killAtEachStep("run", RUN, datacenter -> expendableLeader(datacenter.praetor));
     }
 
     @Test
     void praetorLeaderDiesDuringBack() {
-        killAtEachStep("back", BACK, datacenter -> leaderOf(datacenter.praetor));
+        killAtEachStep("back", BACK, datacenter -> expendableLeader(datacenter.praetor));
     }
 
     @Test
     void consulLeaderDiesDuringRun() {
-        killAtEachStep("run", RUN, datacenter -> leaderOf(datacenter.consul));
+        killAtEachStep("run", RUN, datacenter -> expendableLeader(datacenter.consul));
     }
 
     /** Consul has no leader yet, so this kills the server that is asked to become it. */
@@ -54,7 +54,7 @@ final class LeaderFailureTest {
             for (String direction : List.of("run", "back")) {
                 for (String step : direction.equals("run") ? List.of("tail", "seal") : List.of("copy", "unseal")) {
                     datacenter.prepare(direction);
-                    Machine leader = leaderOf(datacenter.praetor);
+                    Machine leader = expendableLeader(datacenter.praetor);
                     var _ = datacenter.startUntil(direction, step);
                     leader.signal("STOP");
                     Machine successor = leaderOf(datacenter.praetor.stream()
@@ -66,6 +66,20 @@ final class LeaderFailureTest {
                 }
             }
         }
+    }
+
+    /**
+     * Returns the leader once the other servers can elect a successor. Autopilot removes a server that is slow to
+     * restart, and that server has no vote until it is promoted again.
+     */
+    private static Machine expendableLeader(List<Machine> servers) {
+        for (Machine server : servers) {
+            MigratingDatacenter.eventually(() -> {
+                String peers = Machine.field(server.get("/v1/agent/self"), "latest_configuration");
+                assertThat(peers.split("Suffrage:Voter", -1)).as(peers).hasSize(servers.size() + 1);
+            });
+        }
+        return leaderOf(servers);
     }
 
     private void killAtEachStep(String direction, List<String> steps, Function<LoadedDatacenter, Machine> choose) {
