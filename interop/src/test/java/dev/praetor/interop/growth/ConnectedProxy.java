@@ -15,6 +15,8 @@ import dev.praetor.model.wire.JsonReader;
 import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import org.awaitility.Awaitility;
@@ -82,8 +84,23 @@ final class ConnectedProxy implements AutoCloseable {
         while (call.hasMessage()) {
             acknowledge(MessageReader.unmetered(call.next()));
         }
-        return JsonReader.decode(
-                server.http("GET", STATUS, new byte[0]), Codecs.list(ProxyStatusCodec.INSTANCE), JsonMode.STRICT);
+        return readStatus();
+    }
+
+    /** The server rejects a large response while building resources fills its heap, but it has to recover. */
+    private List<ProxyStatus> readStatus() {
+        HttpResponse<byte[]> response =
+                poll().until(() -> server.send("GET", STATUS, new byte[0]), each -> !lacksMemory(each));
+        assertThat(response.statusCode()).as(() -> text(response)).isEqualTo(200);
+        return JsonReader.decode(response.body(), Codecs.list(ProxyStatusCodec.INSTANCE), JsonMode.STRICT);
+    }
+
+    private static boolean lacksMemory(HttpResponse<byte[]> response) {
+        return response.statusCode() == 503 && text(response).startsWith("Not enough memory for the encoded message");
+    }
+
+    private static String text(HttpResponse<byte[]> response) {
+        return new String(response.body(), StandardCharsets.UTF_8);
     }
 
     private void acknowledge(MessageReader response) {
@@ -124,6 +141,6 @@ final class ConnectedProxy implements AutoCloseable {
     public void close() {
         call.close();
         channel.shutdownNow();
-        poll().until(() -> server.get(STATUS).strip().equals("[]"));
+        poll().until(() -> readStatus().isEmpty());
     }
 }
