@@ -52,7 +52,7 @@ final class Order {
             case "type" -> Comparator.comparingInt(each -> each.subnet().width());
             default -> throw new TemplateException("unknown sort type: " + GoQuote.quote(criterion));
         };
-        // reversed() would swap the arguments, which gives another result because byPrivate is not symmetric.
+        // reversed() would swap the arguments, which gives another result because byPrivate is not antisymmetric.
         return reverse ? (a, b) -> Integer.compare(0, order.compare(a, b)) : order;
     }
 
