@@ -33,6 +33,11 @@ public final class CallFailedException extends Exception {
         return new CallFailedException(message, false, false, cause);
     }
 
+    /** Returns whether the call had a connection. */
+    public boolean connected() {
+        return connected;
+    }
+
     /** Returns whether the server may have received the call. */
     public boolean sent() {
         return sent;

@@ -255,6 +255,9 @@ public final class ServerClient {
                             && rejected.code() != ErrorCode.NO_LEADER
                             && rejected.code() != ErrorCode.TOKEN_UNVERIFIED)) {
                 destination.failed(server, method.name(), String.valueOf(cause.getMessage()));
+                if (cause instanceof CallFailedException failed && !failed.connected()) {
+                    destination.dialFailed(server);
+                }
             }
             response.complete(result);
         });

@@ -34,6 +34,9 @@ public interface Destination {
     /** Called if a server did not respond or had no leader. */
     default void failed(ServerAddress server, String method, String reason) {}
 
+    /** Called after {@link #failed} if an RPC could not even connect. Streams do not count, because they dial separately. */
+    default void dialFailed(ServerAddress server) {}
+
     /** Returns a server that a probe has just found able to serve a rejected call. Takes at most a few seconds, and never fails. */
     default Reply<Optional<ServerAddress>> substitute(ServerAddress rejecting, Rejection rejection) {
         return Reply.of(Optional.empty());

@@ -116,6 +116,14 @@ public final class ServerHealth implements Destination, ServerRebalancer.Servers
     }
 
     @Override
+    public void dialFailed(ServerAddress server) {
+        // Behind a load balancer, the dial may have led to another server than the open connection does.
+        if (server.equals(servers.current()) && !isLoadBalancer(server)) {
+            watch(server).dialFailed();
+        }
+    }
+
+    @Override
     public Reply<Optional<ServerAddress>> substitute(ServerAddress rejecting, Rejection rejection) {
         return closed ? Reply.of(Optional.empty()) : detours.substitute(rejecting, rejection);
     }

@@ -195,6 +195,32 @@ final class ServerWatch {
         }
     }
 
+    /** Records that a call could not connect. A probe would fail too, so the server's earlier responses no longer count. */
+    void dialFailed(long now) {
+        if (state == State.TRUSTED || round.own == Condition.SILENT) {
+            return;
+        }
+        round.own = Condition.SILENT;
+        if (state == State.PROBING) {
+            stopWaitingForOwn(now);
+        } else if (round.best.isBetterThan(round.own)) {
+            startLeaving(now);
+        }
+    }
+
+    private void stopWaitingForOwn(long now) {
+        dueAt = now;
+        round.earliestSearch = Math.min(round.earliestSearch, now + pacing.crashDelay());
+    }
+
+    private void startLeaving(long now) {
+        if (state != State.LEAVING) {
+            enter(State.LEAVING, "another server is better");
+        }
+        // After an election, all servers become usable at about the same time.
+        dueAt = round.own == Condition.SILENT ? now : now + pacing.timeout(now) + pacing.jitter();
+    }
+
     /** Makes sure that {@link Actions#reached} is called soon. */
     void check(long now) {
         if (state == State.TRUSTED || state == State.DISTRUSTED) {
@@ -304,9 +330,7 @@ final class ServerWatch {
         round.best = shown;
         round.bestServer = candidate;
         if (round.best.isBetterThan(round.own) && state != State.LEAVING) {
-            enter(State.LEAVING, "another server is better");
-            // After an election, all servers become usable at about the same time.
-            dueAt = round.own == Condition.SILENT ? now : now + pacing.timeout(now) + pacing.jitter();
+            startLeaving(now);
         }
     }
 
@@ -317,8 +341,7 @@ final class ServerWatch {
         }
         round.openProbes--;
         if (state == State.PROBING && round.own == Condition.SILENT) {
-            dueAt = now;
-            round.earliestSearch = Math.min(round.earliestSearch, now + pacing.crashDelay());
+            stopWaitingForOwn(now);
         } else if (state == State.SEARCHING) {
             dueAt = round.candidates.isEmpty() ? searchEnd(now) : now;
         }

@@ -96,6 +96,10 @@ final class WatchedServer {
         update(() -> watch.callFailed(health.now()));
     }
 
+    void dialFailed() {
+        update(() -> watch.dialFailed(health.now()));
+    }
+
     /** Returns whether this server or another one responds. Never fails. */
     Reply<Boolean> anyResponds() {
         PendingReply<Boolean> reply = new PendingReply<>();

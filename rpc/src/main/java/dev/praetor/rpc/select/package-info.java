@@ -20,6 +20,9 @@
  * <p>A failed call never selects a server. If it got no response or found no leader, it starts a probe, and its router retries
  * it. A server that joins or returns gets calls only after a probe, or if gossip has removed the current one.
  *
+ * <p>A server that shuts down first reports that it has no leader, and then refuses connections. A failed dial therefore
+ * cancels its earlier responses, so that the agent does not wait for an election in which that server has no part.
+ *
  * <p>{@code ServerHealth} applies the rule for all users: RPCs, token lookups, DNS, streams, replication and
  * heartbeats. It keeps a {@code ServerWatch} for each server that has waiting calls, not only for the current one, because
  * blocking queries and streams outlive a change of server.

@@ -165,6 +165,14 @@ public final class DatacenterRoutes implements DatacenterCalls, PoolListener, Au
             }
 
             @Override
+            public void dialFailed(ServerAddress server) {
+                RemoteDatacenter remote = others.get(datacenter);
+                if (remote != null) {
+                    remote.health.dialFailed(server);
+                }
+            }
+
+            @Override
             public Reply<Optional<ServerAddress>> substitute(ServerAddress rejecting, Rejection rejection) {
                 RemoteDatacenter remote = others.get(datacenter);
                 return remote == null ? Reply.of(Optional.empty()) : remote.health.substitute(rejecting, rejection);

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real routing and server health in front of {@link SimulatedServers}. All times are simulated. */
 class ServerHealthTest {
@@ -107,6 +108,56 @@ class ServerHealthTest {
         advance(millis);
 
         assertThat(watch.outcome).isEqualTo("ok");
+    }
+
+    /** A server that shuts down has no leader before it refuses connections. The times cover its probe and its last chance. */
+    @ParameterizedTest
+    @ValueSource(longs = {400, 1300, 2400, 3000})
+    void callsLeaveALeaderlessServerAsSoonAsItRefusesConnections(long leaderlessMillis) {
+        servers.inject(first, Fault.LEADERLESS);
+        Call read = read(agent);
+        advance(leaderlessMillis);
+        assertThat(agent.health.server()).isEqualTo(first);
+        servers.inject(first, Fault.CRASHED);
+        read(agent);
+        advance(20);
+        assertThat(agent.health.server()).isNotEqualTo(first);
+        advance(500);
+
+        assertThat(read.outcome).isEqualTo("ok");
+        assertThat(agent.switches).isEqualTo(1);
+    }
+
+    /** The times cover the probe, the search and the pause between two searches. */
+    @ParameterizedTest
+    @ValueSource(longs = {400, 1300, 3000, 3300, 3700, 4000, 4300, 5000})
+    void staleReadsLeaveAServerThatStopsDuringAnElection(long leaderlessMillis) {
+        servers.injectEverywhere(Fault.LEADERLESS);
+        read(agent);
+        advance(leaderlessMillis);
+        servers.inject(first, Fault.CRASHED);
+        Call stale = read(agent, new QueryOptionsBuilder().allowStale(true).build());
+        advance(20);
+        assertThat(agent.health.server()).isNotEqualTo(first);
+        advance(500);
+
+        assertThat(stale.outcome).isEqualTo("ok");
+        assertThat(agent.switches).isEqualTo(1);
+        assertThat(agent.health.isDown()).isFalse();
+    }
+
+    @Test
+    void aStreamThatCannotConnectDoesNotMoveAnAgentDuringAnElection() {
+        servers.injectEverywhere(Fault.LEADERLESS);
+        Call read = read(agent);
+        advance(1000);
+        agent.health.failed(first, "subscribe", "connection refused");
+        advance(1000);
+        servers.injectEverywhere(Fault.NONE);
+        advance(100);
+
+        assertThat(read.outcome).isEqualTo("ok");
+        assertThat(agent.switches).isZero();
     }
 
     @Test
@@ -279,6 +330,20 @@ class ServerHealthTest {
 
         assertThat(calls).map(call -> call.outcome).containsOnly("No cluster leader");
         assertThat(sent(KvMethods.GET)).hasSize(2 * 2);
+    }
+
+    @Test
+    void withoutAQuorumADeadServerBehindALoadBalancerMovesNoCall() {
+        Balancer balancer = servers.new Balancer(Seed.VALUE);
+        servers.injectEverywhere(Fault.LEADERLESS);
+        Call read = read(balancer.agent);
+        for (int second = 0; second < 15; second++) {
+            advance(1000);
+            balancer.agent.health.dialFailed(balancer.agent.health.server());
+        }
+
+        assertThat(read.outcome).isEqualTo("No cluster leader");
+        assertThat(sent(KvMethods.GET)).hasSize(2);
     }
 
     @Test
