@@ -35,6 +35,11 @@ class History:
         """Returns the ID and the service name of each instance that was written to the catalog."""
         return {(each.get("ID", each.get("Service")), each.get("Service")) for each in self.objects("Service")}
 
+    def names(self, instance):
+        """Returns the service name of each write of an instance to the catalog, oldest first."""
+        services = (each for each in self.objects("Service") if "Service" in each)
+        return [each["Service"] for each in services if each.get("ID", each["Service"]) == instance]
+
     def tags(self, instance):
         """Returns the tags of each registration of an instance with the agent, oldest first."""
         versions = []

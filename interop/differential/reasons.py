@@ -2,6 +2,7 @@
 
 import json
 import re
+from itertools import combinations
 from urllib.parse import unquote
 
 from compare import ABSENT, UNORDERED, normalize
@@ -169,6 +170,22 @@ def replaces_unwritable_object(difference):
     return any(
         f"'{resource}:write'" in difference.mismatch.ours and history.access(call.token, resource, name) != "write"
         for resource, name in owners
+    )
+
+
+def current_name_decides(difference):
+    """Our response fits a later name of the check's instance, and Consul's fits an earlier one."""
+    call, history, mismatch = difference.call, difference.history, difference.mismatch
+
+    def fits(response, name):
+        is_allowed = history.access(call.token, "service", name) == "write"
+        return is_allowed if response is True else not is_allowed and f'on "{name}"' in response
+
+    checks = [each for each in history.objects("Check") if each.get("CheckID") == call.body.get("CheckID")]
+    return any(
+        earlier != later and fits(mismatch.theirs, earlier) and fits(mismatch.ours, later)
+        for check in checks
+        for earlier, later in combinations(history.names(check.get("ServiceID")), 2)
     )
 
 

@@ -151,6 +151,22 @@ class KnownTest(unittest.TestCase):
         self.assert_rejected([grant, register(Service={"ID": "a", "Service": "web-api"})], call, denied, True)
         self.assert_rejected([grant, register(Service={"ID": "b", "Service": "db"})], call, denied, True)
 
+    def test_only_the_current_name_decides_who_may_deregister_a_check(self):
+        def named(*names):
+            grant = put("acl/policy", {"Rules": 'service "db" { policy = "write" }'})
+            first, *later = ({"ID": "a", "Service": name} for name in names)
+            checked = register(Service=first, Check={"CheckID": "c1", "ServiceID": "a"})
+            return [grant, checked, *(register(Service=each) for each in later)]
+
+        call = put("catalog/deregister", {"Node": "n1", "CheckID": "c1"}, token=USER)
+        web, api = (Response(403, f"Permission denied: 'service:write' on \"{name}\"") for name in ("web", "api"))
+        self.assert_accepted(named("db", "web"), call, web, True)
+        self.assert_accepted(named("web", "db"), call, True, web)
+        self.assert_accepted(named("api", "web"), call, web, api)
+        self.assert_rejected(named("web", "web"), call, True, web)
+        self.assert_rejected(named("db", "db"), call, web, True)
+        self.assert_rejected(named("db", "web"), call._replace(body={"Node": "n1", "CheckID": "c2"}), web, True)
+
     def test_nothing_is_filtered_for_the_management_token(self):
         filtered, read = Response(200, [], filtered=True), get("catalog/service", "/web?tag=v1")
         self.assert_accepted([], read._replace(token="narrow"), filtered, [])
