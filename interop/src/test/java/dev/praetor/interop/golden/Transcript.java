@@ -21,7 +21,8 @@ record Transcript(String name, @Nullable Object config, List<Map<String, @Nullab
     static Transcript read(String name) {
         String resource = "/golden/" + name + ".json";
         try (InputStream in = Objects.requireNonNull(Transcript.class.getResourceAsStream(resource), resource)) {
-            String text = Rewording.applyAll(new String(in.readAllBytes(), StandardCharsets.UTF_8));
+            String recorded = new String(in.readAllBytes(), StandardCharsets.UTF_8);
+            String text = Rewording.applyAll(name.equals("shapes-agent") ? withLongTtls(recorded) : recorded);
             Map<String, @Nullable Object> json = Paths.map(Json.parse(text));
             return new Transcript(
                     name,
@@ -31,6 +32,14 @@ record Transcript(String name, @Nullable Object config, List<Map<String, @Nullab
         } catch (IOException | Json.Malformed e) {
             throw new IllegalStateException("cannot read " + resource, e);
         }
+    }
+
+    /**
+     * The scenario expects no TTL to expire during its 200 steps, which can take more than ten seconds on a busy machine.
+     * None of its responses shows a TTL.
+     */
+    private static String withLongTtls(String text) {
+        return text.replace("\\\"TTL\\\":\\\"10s\\\"", "\\\"TTL\\\":\\\"1h\\\"");
     }
 
     /** Returns whether the scenario starts further agents, as all multi-datacenter scenarios do. */
