@@ -4,7 +4,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.praetor</groupId>
   <artifactId>praetor</artifactId>
-  <version>0.9.0</version>
+  <version>0.10.0</version>
   <packaging>pom</packaging>
   <name>Praetor</name>
   <description>Drop-in replacement for Consul: service discovery, health checking, key/value store.</description>

@@ -5,7 +5,7 @@
   <parent>
     <groupId>dev.praetor</groupId>
     <artifactId>praetor</artifactId>
-    <version>0.9.0</version>
+    <version>0.10.0</version>
   </parent>
   <artifactId>praetor-base</artifactId>
   <properties>

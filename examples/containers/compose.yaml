@@ -1,7 +1,7 @@
 # Three servers, and a client agent for local applications at http://127.0.0.1:8500, with TLS, gossip encryption and ACLs.
 # The management token is /consul/config/management.token on server1.
 x-agent: &agent
-  image: localhost/praetor:0.9.0
+  image: localhost/praetor:0.10.0
   restart: unless-stopped
 
 x-joining: &joining

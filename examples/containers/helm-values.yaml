@@ -3,7 +3,7 @@
 global:
   name: consul
   # Replace this with the image in your registry.
-  image: localhost/praetor:0.9.0
+  image: localhost/praetor:0.10.0
   gossipEncryption: {autoGenerate: true}
   tls: {enabled: true, enableAutoEncrypt: true}
   acls:

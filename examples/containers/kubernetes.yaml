@@ -85,7 +85,7 @@ spec:
               labelSelector: {matchLabels: {app: praetor}}
       containers:
         - name: praetor
-          image: localhost/praetor:0.9.0
+          image: localhost/praetor:0.10.0
           args: [agent, -server, -bootstrap-expect=3, -advertise=$(POD_IP), -config-file=/consul/keys/keys.hcl]
           env: [{name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}]
           securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
@@ -140,7 +140,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: praetor
-          image: localhost/praetor:0.9.0
+          image: localhost/praetor:0.10.0
           args:
             - sh
             - -c

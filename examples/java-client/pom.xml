@@ -16,12 +16,12 @@
     <dependency>
       <groupId>dev.praetor</groupId>
       <artifactId>praetor-client</artifactId>
-      <version>0.9.0</version>
+      <version>0.10.0</version>
     </dependency>
     <dependency>
       <groupId>dev.praetor</groupId>
       <artifactId>praetor-testing</artifactId>
-      <version>0.9.0</version>
+      <version>0.10.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -59,7 +59,7 @@
     <dependency>
       <groupId>dev.praetor</groupId>
       <artifactId>praetor-testing</artifactId>
-      <version>0.9.0</version>
+      <version>0.10.0</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

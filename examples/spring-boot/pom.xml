@@ -34,7 +34,7 @@
     <dependency>
       <groupId>dev.praetor</groupId>
       <artifactId>praetor-spring-boot-starter</artifactId>
-      <version>0.9.0</version>
+      <version>0.10.0</version>
     </dependency>
   </dependencies>
 </project>

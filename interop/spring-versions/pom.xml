@@ -4,7 +4,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.praetor</groupId>
   <artifactId>praetor-interop-spring-versions</artifactId>
-  <version>0.9.0</version>
+  <version>0.10.0</version>
   <name>Praetor interop: the starter on each version of Spring Boot</name>
   <description>Tests the installed starter as an application gets it: one jar, with the dependencies that the application's BOM selects.
     It therefore does not use the root POM as its parent. .ci/run lists the versions.</description>

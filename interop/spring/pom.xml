@@ -4,7 +4,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.praetor</groupId>
   <artifactId>praetor-interop-spring</artifactId>
-  <version>0.9.0</version>
+  <version>0.10.0</version>
   <name>Praetor interop: a Spring Cloud Consul application</name>
   <description>A typical Spring Cloud Consul application, which SpringCloudTest runs against Praetor. It does not use the root POM as its
     parent. Build it with `mvn package` in this directory, or with the `spring` profile.</description>

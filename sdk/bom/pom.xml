@@ -5,7 +5,7 @@
   <!-- Has no parent, because importing this BOM would also import all of the parent's library versions. -->
   <groupId>dev.praetor</groupId>
   <artifactId>praetor-bom</artifactId>
-  <version>0.9.0</version>
+  <version>0.10.0</version>
   <packaging>pom</packaging>
   <name>Praetor versions</name>
   <description>Versions of Praetor's libraries for applications.</description>
