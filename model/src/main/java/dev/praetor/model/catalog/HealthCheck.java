@@ -59,6 +59,14 @@ public record HealthCheck(
     /** Precedes the service ID in the ID of the check that puts a service instance into maintenance mode. */
     public static final String SERVICE_MAINTENANCE = "_service_maintenance:";
 
+    /** Precedes a check's ID in the ID of the critical check that keeps traffic away while that check is suspect. */
+    public static final String SUSPICION = "_suspect:";
+
+    /** Whether this row only marks another check as suspect. It steers traffic, and must have no other effect. */
+    public boolean isSuspicion() {
+        return checkId.startsWith(SUSPICION);
+    }
+
     public boolean isMaintenance() {
         return isMaintenance(checkId);
     }
