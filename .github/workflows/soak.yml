@@ -48,7 +48,7 @@ jobs:
       - name: Run the stage
         env:
           STAGE: ${{ matrix.stage }}
-        run: .ci/soak --new-seed "$STAGE"
+        run: .ci/soak "$STAGE"
       - name: Keep the logs and screenshots of a failure
         if: failure()
         uses: actions/upload-artifact@v6

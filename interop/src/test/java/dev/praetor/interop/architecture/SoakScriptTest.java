@@ -29,19 +29,17 @@ final class SoakScriptTest {
     private Path directory;
 
     @Test
-    void continuesAfterAFailureAndRepeatsOnlyThatStageWithTheSameSeed() throws IOException {
+    void continuesAfterAFailureAndDoesNotForgetIt() throws IOException {
         createRepository();
         during("b", "exit 1");
         assertThat(soak("", 1)).containsExactly("a", "b", "c");
-        assertThat(soak("--status", 1)).isEmpty();
+        String seed = shell("sort -u ../seeds").assertSuccess().strip();
+        assertThat(seed).containsOnlyDigits();
 
-        during("b", "");
-        assertThat(soak("", 0)).containsExactly("b");
-        assertThat(shell("commit && git clone -q . ../clone && HOME=/nowhere ../clone/.ci/soak --status")
-                        .assertSuccess())
-                .containsPattern("\na .* passed\nb .* passed, after a failure at \\w+\nc .* passed\n");
-        assertThat(shell("sort -u ../seeds").assertSuccess().lines()).hasSize(1);
-        assertThat(soak("--new-seed", 0)).as("the most failures first").containsExactly("b", "a", "c");
+        during("b", "test $PRAETOR_SEED = " + seed);
+        shell("PRAETOR_SEED=" + seed + " .ci/soak b").assertSuccess();
+        assertThat(soak("", 1)).as("the same commit has failed once").isEmpty();
+        assertThat(shell("git status --porcelain").assertSuccess()).isEmpty();
     }
 
     @Test
@@ -55,42 +53,21 @@ final class SoakScriptTest {
     }
 
     @Test
-    void onlyTheProductAndTheOwnTestsAndPagesOfAStageVoidItsResult() throws IOException {
+    void startsANewCommitWithTheStageThatRanLongestAgo() throws IOException {
         createRepository();
         soak("", 0);
+        assertThat(soak("a", 0)).containsExactly("a");
 
-        assertThat(voidedBy("SECURITY.md spec/cli.md docs/cited.md cli/src/test/MainTest.java"))
-                .isEmpty();
-        assertThat(voidedBy("docs/included.md")).containsExactly("b");
-        assertThat(voidedBy("$tests/fault/ATest.java")).containsExactly("a", "b");
-        assertThat(voidedBy("docs/run.md")).containsExactly("c");
-        assertThat(voidedBy("build/site/run")).containsExactly("a");
-        assertThat(voidedBy("docs/monitoring/alerts.yml")).containsExactly("a", "b", "c");
-
-        shell("echo >>docs/run.md").assertSuccess();
-        assertThat(soak("c", 2)).as("with an uncommitted page").isEmpty();
-    }
-
-    @Test
-    void carriesOverOnlyPassesWhoseOwnTestsAreUnchanged() throws IOException {
-        createRepository();
-        soak("", 0);
-        shell("touch cli/Main.java && echo >>docs/run.md && commit").assertSuccess();
-        String carryOver = "--carry-over 'The fix changes only a command.'";
-        soak(carryOver, 2);
-
-        soak("a", 0);
-        assertThat(soak(carryOver, 1)).isEmpty();
-        assertThat(soak("", 0)).containsExactly("c");
-        String before = shell("git rev-parse --short=12 HEAD~").assertSuccess().strip();
-        assertThat(shell(".ci/soak --status").assertSuccess())
-                .containsPattern("\nb +" + before + " .* passed, not repeated at \\w+: The fix changes only a command");
+        shell("touch Main.java").assertSuccess();
+        assertThat(soak("", 2)).as("with an uncommitted file").isEmpty();
+        shell("commit").assertSuccess();
+        assertThat(soak("", 0)).containsExactly("b", "c", "a");
     }
 
     @Test
     void givesConsulOnlyToTheStagesThatNeedIt() throws IOException {
         createRepository();
-        shell("sed -i '/^b/s/$/ CONSUL_BINARY/' .ci/soak-stages").assertSuccess();
+        shell("sed -i '/^b/s/$/ CONSUL_BINARY/' .ci/soak-stages && commit").assertSuccess();
         assertThat(soak("b", 1)).isEmpty();
 
         during("a", "test -z \"$CONSUL_BINARY\"");
@@ -142,14 +119,9 @@ final class SoakScriptTest {
 
     private void createRepository() throws IOException {
         ExternalProgram.require("git");
-        ExternalProgram.require("python3");
         Path ci = Files.createDirectories(directory.resolve("checkout/.ci"));
-        for (String file : List.of("soak", "soak-inputs")) {
-            Files.copy(Executable.root().resolve(".ci/" + file), ci.resolve(file), StandardCopyOption.COPY_ATTRIBUTES);
-        }
-        Files.writeString(ci.resolve("soak-results"), "# No results.\n");
-        Files.writeString(
-                ci.resolve("soak-stages"), "a a fault/ATest#one +build/site/*\nb b fault/ATest#two,fault/*\nc c *\n");
+        Files.copy(Executable.root().resolve(".ci/soak"), ci.resolve("soak"), StandardCopyOption.COPY_ATTRIBUTES);
+        Files.writeString(ci.resolve("soak-stages"), "a a fault/ATest#one\nb b fault/ATest#two,fault/*\nc c *\n");
         Files.writeString(ci.resolve("run"), """
             #!/bin/sh
             echo "$1" >>../ran
@@ -157,14 +129,8 @@ final class SoakScriptTest {
             [ ! -f "../$1.sh" ] || . "../$1.sh"
             """);
         shell("""
-            resources=interop/src/test/resources
-            mkdir -p docs/monitoring spec cli/src/test build/site $tests/fault $resources/guest
-            touch $tests/fault/ATest.java docs/{cited,included,run}.md build/site/run interop/pom.xml
-            echo 'package dev.praetor.interop.fault; /** See "docs/cited.md". */ Guest guest;' >$tests/fault/BTest.java
-            echo 'run("/guest/" + name);' >$tests/fault/Guest.java
-            echo '<!-- include: docs/included.md -->' >$resources/guest/scenario.md
-            echo 'ManualRun.selected("plain");' >$tests/CTest.java
-            echo 'plain docs/run.md' >$resources/manual-runs.txt
+            mkdir -p $tests/fault
+            touch $tests/fault/{A,B}Test.java $tests/CTest.java
             touch .ci/install .ci/install-tool
             chmod +x .ci/*
             echo /.ci/logs >.gitignore
@@ -175,12 +141,6 @@ final class SoakScriptTest {
 
     private void during(String stage, String commands) throws IOException {
         Files.writeString(directory.resolve(stage + ".sh"), commands);
-    }
-
-    /** Commits a change to the files, and returns the stages that run again. */
-    private List<String> voidedBy(String files) throws IOException {
-        shell("echo | tee -a " + files + " && commit").assertSuccess();
-        return soak("", 0);
     }
 
     /** Returns the stages that ran. */
