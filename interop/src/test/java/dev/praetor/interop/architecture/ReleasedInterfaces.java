@@ -11,7 +11,7 @@ import java.util.List;
 
 /**
  * Reads {@code released/interfaces.txt}, which lists the commands, flags, Java API and Spring properties of release
- * 107be3b. Add lines to it when a release adds to these interfaces, and never remove a line.
+ * 1c43a8e. Add lines to it when a release adds to these interfaces, and never remove a line.
  */
 final class ReleasedInterfaces {
 

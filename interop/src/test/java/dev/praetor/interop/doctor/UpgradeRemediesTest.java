@@ -28,7 +28,7 @@ final class UpgradeRemediesTest extends RemedyScenarios {
     @BeforeEach
     void init() throws Exception {
         Profile.require("upgrade");
-        old = Release.beforePrevious(directory);
+        old = Release.newestRefused(directory);
         s1 = setUp(node("s1"), "init").useManagementToken();
         first = s1.launch(old.executable());
         doctor = s1.doctor();
@@ -61,7 +61,7 @@ final class UpgradeRemediesTest extends RemedyScenarios {
 
         logUntil(s2, "upgrade every server to 0.8.0 first");
         Fix refused = s2.start().doctor().finds(Problem.VERSIONS_DIFFER, "Upgrade every server to 0.8.0 first");
-        String previous = Release.previous(directory).executable();
+        String previous = Release.oldestAccepted(directory).executable();
         try (TestAgent _ = s2.launch(previous)) {
             assertHasData(s2);
             first.terminate();
@@ -135,7 +135,7 @@ final class UpgradeRemediesTest extends RemedyScenarios {
         client.doctor().awaitOutput("Upgrade them, or run the maint command on the node itself", drain);
 
         first.terminate();
-        first = s1.launch(Release.previous(directory).executable());
+        first = s1.launch(Release.oldestAccepted(directory).executable());
         client.doctor().prepare(drain);
         eventually(() -> assertThat(s1.get("/v1/health/node/s1").join()).contains("_node_maintenance"));
     }

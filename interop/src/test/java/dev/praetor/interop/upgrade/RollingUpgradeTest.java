@@ -151,7 +151,7 @@ final class RollingUpgradeTest {
         servers.forEach(server -> ReplicaComparison.requireNoRepair(directory.resolve(server.toString())));
     }
 
-    /** Uses the rules that 0.8.0 enables with their first use, and this release with its first election. */
+    /** Uses the rules that depend on the stored features of version 1. */
     private void writeWithVersion1(String name) {
         String session =
                 put("/v1/session/create", "{\"NodeChecks\": []}").replaceAll("(?s).*\"([0-9a-f-]{36})\".*", "$1");
