@@ -84,8 +84,8 @@ final class ChurnApplication implements Closeable {
         awaitedWatches.add(watch(agent, key + "?index=" + keyIndex));
         awaitedWatches.add(watch(agent, health + "?index=" + healthIndex));
         // These two never fire, and are abandoned.
-        watch(server, "/v1/kv/" + name + "/absent?index=" + Integer.MAX_VALUE);
-        watch(agent, health + "-absent?index=" + Integer.MAX_VALUE);
+        watch(server, "/v1/kv/" + name + "/absent?index=" + Math.max(keyIndex, healthIndex));
+        watch(agent, health + "-absent?index=" + Math.max(keyIndex, healthIndex));
         call(client, Requests.get(health + "?cached"));
         if (number % CACHE_EVERY == 0) {
             call(client, Requests.get("/v1/catalog/service/" + name + "?cached"));

@@ -130,7 +130,11 @@ class AuditLogTest {
 
     @Test
     void completesARequestWhoseClientDisconnects() throws IOException {
-        try (Socket _ = send("GET /v1/kv/abandoned?index=999999&wait=5m", "")) {
+        String index = server.put("/v1/kv/current", "")
+                .headers()
+                .firstValue("X-Praetor-Index")
+                .orElseThrow();
+        try (Socket _ = send("GET /v1/kv/abandoned?wait=5m&index=" + index, "")) {
             assertThat(events("/v1/kv/abandoned", 1).getFirst()).contains("OperationStart", "Initial Management Token");
         }
         assertThat(events("/v1/kv/abandoned", 2).getLast()).contains("\"status\":\"499\"");

@@ -37,7 +37,6 @@ class FullPoolsTest {
     private static final String SHARED_LIMIT = "the part of the heap that all memory pools share";
     private static final int IDLE_CHECKS = 600;
     private static final byte[] LARGE_VALUE = new byte[500_000];
-    private static final long FUTURE_INDEX = 1L << 40;
 
     private final List<Socket> connections = new ArrayList<>();
     private final List<CompletableFuture<HttpResponse<String>>> watches = new ArrayList<>();
@@ -74,7 +73,8 @@ class FullPoolsTest {
                 assertThat(new String(large.body(), UTF_8)).contains("Too many large requests at once", SHARED_LIMIT);
             });
 
-            CompletableFuture<Outcome<byte[]>> watch = server.begin(KvMethods.GET, read("small", index(server)));
+            CompletableFuture<Outcome<byte[]>> watch =
+                    server.begin(KvMethods.GET, read("small", index(server, "small")));
             assertThat(server.put("/v1/kv/small", "later")).isEqualTo("true");
             assertThat(watch.join())
                     .isInstanceOfSatisfying(
@@ -120,7 +120,7 @@ class FullPoolsTest {
     /** Holds about 20 MB, which is within the limit for HTTP requests alone. */
     private void parkHttpRequests(SmallServer server) {
         for (int count = 0; count < 40; count++) {
-            watches.add(server.beginGet("/v1/kv/unchanged?wait=10m&index=" + FUTURE_INDEX, 500_000));
+            watches.add(server.beginGet("/v1/kv/unchanged?wait=10m&index=" + index(server, "unchanged"), 500_000));
             assertThat(server.get("/v1/kv/small?raw")).isEqualTo("first");
         }
     }
@@ -146,17 +146,18 @@ class FullPoolsTest {
 
     /** Starts blocking queries for a key of the given length, and returns the first error. */
     private static String parkRpcCallsUntilRejected(SmallServer server, int keyLength) {
+        long unchanged = index(server, "k");
         CompletableFuture<String> error = new CompletableFuture<>();
         for (int count = 0; count < 1000 && !error.isDone(); count++) {
-            var _ = server.begin(KvMethods.GET, read("k".repeat(keyLength), FUTURE_INDEX))
+            var _ = server.begin(KvMethods.GET, read("k".repeat(keyLength), unchanged))
                     .thenAccept(outcome -> error.complete(outcome.toString()));
             assertThat(server.call(KvMethods.GET, read("small", 0)).error()).isEmpty();
         }
         return error.getNow("every query was accepted");
     }
 
-    private static long index(SmallServer server) {
-        return server.send("GET", "/v1/kv/small", new byte[0])
+    private static long index(SmallServer server, String key) {
+        return server.send("GET", "/v1/kv/" + key, new byte[0])
                 .headers()
                 .firstValueAsLong("X-Consul-Index")
                 .orElseThrow();

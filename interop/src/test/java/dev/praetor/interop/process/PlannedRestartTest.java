@@ -120,7 +120,12 @@ final class PlannedRestartTest {
         List<Socket> watches = new ArrayList<>();
         for (String node : CLIENTS) {
             int port = cluster.agent(node).httpPort();
-            watches.add(send(port, authorized("kv/lock/" + node + "?index=1000000000&wait=10m")));
+            String index = cluster.agent(node)
+                    .get(authorized("kv/lock/" + node))
+                    .headers()
+                    .firstValue("X-Consul-Index")
+                    .orElseThrow();
+            watches.add(send(port, authorized("kv/lock/" + node + "?wait=10m&index=" + index)));
         }
         TestAgent gossiping = cluster.agent(GOSSIPING);
         assertThat(leave(gossiping.url())).isEqualTo("The agent is stopping for a restart\n");

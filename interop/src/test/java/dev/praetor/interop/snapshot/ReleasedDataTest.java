@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * snapshot. Each fixture also holds the last responses of that release. {@code first} is commit 8fc7e26; {@code second}
  * is commit 68434f4, with ACLs enabled; {@code third} is commit 30ddcf6, with history, key TTLs, a CA and peerings;
  * {@code fourth} is commit a75b792, with services without agents; {@code fifth} is commit b0d7d29, {@code sixth} is
- * commit a38d0b2, {@code seventh} is commit dc5ffad, and {@code eighth} is commit 107be3b. The {@code -init} fixtures
+ * commit a38d0b2, {@code seventh} is commit dc5ffad, {@code eighth} is commit 107be3b, and {@code ninth} is commit 1c43a8e. The {@code -init} fixtures
  * have their files from {@code init} and {@code join}. From the fifth on, their client agent does not gossip.
  */
 @Tag("slow")
@@ -112,7 +112,7 @@ final class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"first", "second", "third", "fourth", "fifth", "sixth", "seventh", "eighth"})
+    @ValueSource(strings = {"first", "second", "third", "fourth", "fifth", "sixth", "seventh", "eighth", "ninth"})
     void serverKeepsItsDataAndRestoresTheSnapshot(String release) throws IOException {
         unpack(release);
         Map<String, @Nullable Object> responses = responses();
@@ -157,8 +157,9 @@ final class ReleasedDataTest {
                             .status())
                     .isEqualTo(200);
             Object restored = withoutExpiredKeys(read(server, "/v1/kv/?recurse"));
-            // Only this cluster has used the feature with which a restore gives every key a new index.
-            assertThat(restored).isEqualTo(release.equals("eighth") ? renumbered(keys, server) : keys);
+            // Only these clusters have the feature with which a restore gives every key a new index.
+            assertThat(restored)
+                    .isEqualTo(List.of("eighth", "ninth").contains(release) ? renumbered(keys, server) : keys);
         }
     }
 
@@ -205,17 +206,19 @@ final class ReleasedDataTest {
             server.put(reports, report);
             assertThat(server.get(reports).body()).contains("Candidate", "RejectedSince", "1m30s");
             assertThat(usedFeatures(server))
-                    .contains("Cluster version: 4", "0.7.0    canaries", "of these features: 0.8.0");
+                    .contains("Cluster version: 5", "0.7.0    canaries", "of these features: 0.10.0");
         }
     }
 
     /** Release 0.8.0 stored the names of version 4 at its first election, but only some of those of version 1. */
-    @Test
-    void clusterThatBeganWithThePreviousReleaseHasNoUpgradeToFinish() throws IOException {
-        unpack("eighth");
+    @ParameterizedTest
+    @ValueSource(strings = {"eighth", "ninth"})
+    void clusterKeepsVersion4UntilTheUpgradeIsFinished(String release) throws IOException {
+        unpack(release);
         try (TestAgent server = TestAgent.start(directory, flags("server", responses()))) {
-            assertThat(server.put("/v1/praetor/finish-upgrade", "").body()).isEqualTo("false");
             assertThat(usedFeatures(server)).contains("Cluster version: 4").contains(ClusterVersion.V4.names());
+            assertThat(server.put("/v1/praetor/finish-upgrade", "").body()).isEqualTo("true");
+            assertThat(server.put("/v1/praetor/finish-upgrade", "").body()).isEqualTo("false");
         }
     }
 
@@ -270,7 +273,7 @@ final class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"first", "second", "third", "fourth", "fifth", "sixth", "seventh", "eighth"})
+    @ValueSource(strings = {"first", "second", "third", "fourth", "fifth", "sixth", "seventh", "eighth", "ninth"})
     void clientAgentKeepsItsServices(String release) throws IOException {
         unpack(release);
         Map<String, @Nullable Object> responses = responses();
@@ -287,7 +290,7 @@ final class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"fourth", "fifth", "sixth", "seventh", "eighth"})
+    @ValueSource(strings = {"fourth", "fifth", "sixth", "seventh", "eighth", "ninth"})
     void clusterFromInitKeepsItsIdentityAndMembers(String release) throws IOException {
         unpack(release + "-init");
         String token = "?token="

@@ -11,6 +11,7 @@ import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.connect.IndexedCARoots;
 import dev.praetor.model.connect.IssuedCert;
+import dev.praetor.protocol.LostIndexCheck;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.auth.Permissions;
 import java.time.Duration;
@@ -323,13 +324,20 @@ public final class LeafManager implements AutoCloseable {
 
         void start(Duration wait) {
             if (index != 0) {
-                timeout = context.timers().schedule(wait, () -> {
-                    index = 0;
-                    reader.delivered = null;
-                    reader.refresh();
-                });
+                respondAfter(wait);
             }
             reader.refresh();
+        }
+
+        private void respondAfter(Duration wait) {
+            if (timeout != null) {
+                timeout.cancel();
+            }
+            timeout = context.timers().schedule(wait, () -> {
+                index = 0;
+                reader.delivered = null;
+                reader.refresh();
+            });
         }
 
         @Override
@@ -338,8 +346,12 @@ public final class LeafManager implements AutoCloseable {
                 release();
                 reply.succeed(certificate);
             } else {
-                // The caller's index may be too high, as after a restore, so return the next certificate whatever its
-                // index.
+                if (certificate.raftIndex().modifyIndex() != index) {
+                    // The caller's index is from a lost history. The delay keeps a caller that ignores ours from
+                    // spinning.
+                    respondAfter(LostIndexCheck.DELAY);
+                }
+                // The next certificate may come from a rebuilt cluster, so its index does not matter.
                 index = 0;
             }
         }

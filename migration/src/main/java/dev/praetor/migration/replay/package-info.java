@@ -38,7 +38,7 @@
  *
  * Each entry is applied at its own index in Consul's log, which becomes the {@code CreateIndex} or {@code ModifyIndex}
  * of its rows. The batch itself has one of Praetor's indexes, like any command, so other commands may come between
- * batches. A standby's restore puts the floor 100 million above the snapshot, and an entry that reaches the floor is
+ * batches. A standby's restore puts the floor millions above the snapshot, and an entry that reaches the floor is
  * rejected. So after the takeover, keys have Consul's indexes and every other result has a higher one, exactly as after
  * a full copy.
  *

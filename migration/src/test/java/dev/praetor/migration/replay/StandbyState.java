@@ -53,7 +53,7 @@ final class StandbyState {
 
     void restore(int snapshot) throws IOException {
         ArchiveReader.read(recording.snapshot(snapshot), stream -> {
-            RestoreSteps steps = new RestoreSteps("copy", stream, true, UnaryOperator.identity());
+            RestoreSteps steps = RestoreSteps.forRebuild("copy", stream, UnaryOperator.identity());
             for (RestoreRequest step = steps.next(); step != null; step = steps.next()) {
                 assertThat(apply(MessageType.RESTORE, step)).isNull();
             }

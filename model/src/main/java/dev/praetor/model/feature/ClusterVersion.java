@@ -43,7 +43,10 @@ public enum ClusterVersion {
     V3(since("0.7.0", "canaries", "receipt-results")),
 
     /** New indexes for restored keys, and trials in history. */
-    V4(since("0.8.0", "key-indexes", "trial-history"));
+    V4(since("0.8.0", "key-indexes", "trial-history")),
+
+    /** A recovery from lost quorum keeps indexes within 32 bits. */
+    V5(since("0.10.0", "version-5"));
 
     /** The version of a new cluster, and of one whose upgrade is finished. */
     public static final ClusterVersion NEWEST = values()[values().length - 1];

@@ -34,14 +34,22 @@ public record RestoreRequest(
     public static final Bytes KEEP_INDEXES = Bytes.of("keep-indexes");
 
     /**
-     * Marks a recovery from lost quorum: keeps the data and skips {@link #SKIPPED_INDEXES}. Releases before 0.4.0
+     * Marks a recovery from lost quorum: keeps the data and skips {@linkplain #indexesToSkip indexes}. Releases before 0.4.0
      * lack this step, so they can receive its result only as part of a Raft snapshot.
      */
     public static final RestoreRequest RECOVERY = new RestoreRequest("", "recovery", 0, null);
 
-    /**
-     * The number of indexes to skip when writes may have been lost. Clients may have seen the indexes of those writes,
-     * which therefore must not be used again.
-     */
+    /** The number of indexes to skip once they exceed 32 bits, and in every recovery before cluster version 5. */
     public static final long SKIPPED_INDEXES = 100_000_000;
+
+    /**
+     * Returns how many indexes to skip after this one when writes may have been lost. Clients may have seen the indexes of
+     * those writes, so they should not be used again. But some clients decode an index as a signed 32-bit number, which
+     * matters more. The skip therefore starts at about 16 million, and shrinks with the square of the remaining room: no
+     * number of skips uses that up, and a thousand leave a ninth of it for writes. The state machine depends on this result.
+     */
+    public static long indexesToSkip(@Unsigned long index) {
+        long room = Integer.MAX_VALUE - index;
+        return room < 0 ? SKIPPED_INDEXES : (room * room) >> 38;
+    }
 }

@@ -6,7 +6,9 @@ import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Timers;
 import dev.praetor.model.error.ErrorCode;
+import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.wire.Unsigned;
+import dev.praetor.protocol.LostIndexCheck;
 import dev.praetor.protocol.RpcException;
 import java.time.Duration;
 import java.util.NavigableSet;
@@ -14,6 +16,7 @@ import java.util.Objects;
 import java.util.TreeSet;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +31,7 @@ public final class AppliedIndex {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private final LongSupplier current;
+    private final Supplier<Reply<Void>> confirmLeadership;
     private final Timers timers;
     private final Executor executor;
 
@@ -37,9 +41,14 @@ public final class AppliedIndex {
     @GuardedBy("this")
     private long sequence;
 
-    /** Creates an instance that reads the index of the published state from {@code current}. */
-    public AppliedIndex(LongSupplier current, Timers timers, Executor executor) {
+    /**
+     * @param current returns the index of the published state
+     * @param confirmLeadership succeeds only on the leader, once it has applied all acknowledged writes
+     */
+    public AppliedIndex(
+            LongSupplier current, Supplier<Reply<Void>> confirmLeadership, Timers timers, Executor executor) {
         this.current = current;
+        this.confirmLeadership = confirmLeadership;
         this.timers = timers;
         this.executor = executor;
     }
@@ -50,6 +59,31 @@ public final class AppliedIndex {
 
     public boolean hasReached(@Unsigned long index) {
         return Long.compareUnsigned(get(), index) >= 0;
+    }
+
+    /**
+     * Returns the index that must exist for a blocking query's index to be valid. Some clients add one to the last index
+     * that they got, and must still block.
+     */
+    public static @Unsigned long impliedBy(QueryOptions options) {
+        return options.minQueryIndex() == 0 ? 0 : options.minQueryIndex() - 1;
+    }
+
+    /** Returns the outcome of a waiting read, or of {@code current} once this server, as the leader, finds the index lost. */
+    public <T> Reply<T> unlessLost(@Unsigned long index, Reply<T> waiting, Supplier<Reply<T>> current) {
+        return whileAhead(
+                index,
+                waiting,
+                () -> confirmLeadership.get().then(_ -> hasReached(index) ? new PendingReply<>() : current.get()));
+    }
+
+    /** Runs a {@link LostIndexCheck} if this server has not applied the index. */
+    <T> Reply<T> whileAhead(@Unsigned long index, Reply<T> waiting, Supplier<Reply<T>> upstream) {
+        return LostIndexCheck.during(
+                waiting,
+                timers,
+                () -> !hasReached(index),
+                () -> Reply.by(executor, () -> true).then(_ -> upstream.get()));
     }
 
     /** Completes once the index is applied, or fails with {@link RpcException} after five seconds. */

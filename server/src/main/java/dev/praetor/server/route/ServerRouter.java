@@ -6,8 +6,10 @@ import dev.praetor.model.history.WriteOrigin;
 import dev.praetor.model.request.MinIndex;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.Ticket;
+import dev.praetor.model.wire.Unsigned;
 import dev.praetor.protocol.AgentlessMethods;
 import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.LostIndexCheck;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.Router;
 import dev.praetor.protocol.Routing;
@@ -76,19 +78,29 @@ public record ServerRouter(
                         ? endpoint
                         : (write, permissions) ->
                                 endpoint.call(write, permissions.from(caller.client(), caller.certifiedNode()));
+        Supplier<Reply<RpcResponse<R>>> serve = () -> {
+            Reply<RpcResponse<R>> reply =
+                    observer.serve(method, request, () -> callLocally(service, method.routing(), request));
+            return ticket != null || IndexEnvelope.isRequestedBy(request) ? reply.map(this::withWriteIndex) : reply;
+        };
         Supplier<Reply<RpcResponse<R>>> local = () -> {
             if (!phase.serves(method, request)) {
                 throw new TryAgainException(ErrorCode.NO_LEADER, PhaseGate.INACTIVE);
             }
             QueryOptions options = method.routing().optionsOf(request);
-            MinIndex minIndex = options == null ? null : options.minAppliedIndex();
-            if (minIndex != null && !applied.hasReached(minIndex.index())) {
-                // Route the call again afterwards, because leadership may change during the wait.
-                return applied.await(minIndex.index()).then(_ -> call(method, request, caller));
+            if (options == null) {
+                return serve.get();
             }
-            Reply<RpcResponse<R>> reply =
-                    observer.serve(method, request, () -> callLocally(service, method.routing(), request));
-            return ticket != null || IndexEnvelope.isRequestedBy(request) ? reply.map(this::withWriteIndex) : reply;
+            MinIndex minIndex = options.minAppliedIndex();
+            if (minIndex == null || applied.hasReached(minIndex.index())) {
+                return alsoAtLeader(AppliedIndex.impliedBy(options), serve.get(), method, request, caller);
+            }
+            // Route the call again after the wait, because leadership may change meanwhile.
+            Reply<Supplier<Reply<RpcResponse<R>>>> reached =
+                    applied.await(minIndex.index()).map(_ -> () -> call(method, request, caller));
+            Reply<RpcResponse<R>> reply = applied.unlessLost(minIndex.index(), reached, () -> Reply.of(serve))
+                    .then(Supplier::get);
+            return alsoAtLeader(minIndex.index(), reply, method, request, caller);
         };
         ServerClient leaderClient = leader;
         return placement.dispatch(
@@ -100,6 +112,23 @@ public record ServerRouter(
                     observer.leftDatacenter();
                     return datacenters.call(datacenter, method, request, caller);
                 });
+    }
+
+    /** Also sends a stale read to the leader if its index is ahead of this follower, because the index may be lost. */
+    private <Q, R> Reply<RpcResponse<R>> alsoAtLeader(
+            @Unsigned long index, Reply<RpcResponse<R>> waiting, Method<Q, R> method, Q request, Caller caller) {
+        ServerClient leaderClient = leader;
+        if (leaderClient == null
+                || applied.hasReached(index)
+                || method.routing().kind() != Routing.Kind.LEADER) {
+            return waiting;
+        }
+        return applied.whileAhead(
+                index,
+                waiting,
+                () -> placement.hold().canServe(false)
+                        ? LostIndexCheck.retry()
+                        : leaderClient.call(method, request, caller, this));
     }
 
     private <Q, R> ServiceMethod<Q, R> deduplicated(Services.Registered<Q, R> registered, Ticket ticket) {

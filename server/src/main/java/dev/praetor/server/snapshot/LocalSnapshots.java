@@ -188,9 +188,7 @@ public final class LocalSnapshots implements SnapshotService {
                 ca -> credentials.admitRestored(ca, CaTables.config(consensus.snapshot()));
         try {
             incoming.read(state -> proposals.restore(
-                    rebuild
-                            ? RestoreSteps.forRebuild(id, state, RebuildIndex.at(clock.wallMillis()), admitCa)
-                            : new RestoreSteps(id, state, false, admitCa)));
+                    rebuild ? RestoreSteps.forRebuild(id, state, admitCa) : new RestoreSteps(id, state, admitCa)));
         } catch (IOException e) {
             throw new IOException(RAFT_ERROR + e.getMessage(), e);
         }

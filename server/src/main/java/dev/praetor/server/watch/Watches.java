@@ -102,7 +102,8 @@ public final class Watches implements CommitListener {
         this.readExecutor = readExecutor;
         this.settings = settings;
         this.random = random;
-        this.applied = new AppliedIndex(() -> snapshot().index(), timers, executor);
+        this.applied =
+                new AppliedIndex(() -> snapshot().index(), () -> consensus().readIndex(), timers, executor);
         this.idle = new IdleViews(settings.idleViews(), heap);
         this.encodings = new EncodingCache(settings.encodedBytes(), heap);
     }
@@ -210,7 +211,10 @@ public final class Watches implements CommitListener {
                 return Reply.of(once(read, found));
             }
         }
-        return park(read, options);
+        return applied.unlessLost(
+                AppliedIndex.impliedBy(options),
+                park(read, options),
+                () -> onReadExecutor().map(_ -> readNonBlocking(read)));
     }
 
     private <T, V, R> RpcResponse<R> readNonBlocking(Read<T, V, R> read) {

@@ -59,6 +59,7 @@
  *  new ---> | parked | ------------------------------> | removed |  current result
  *           +--------+  or the wait time is over       +---------+
  *               |       or the whole state is replaced
+ *               |       or the leader finds the index too high ({@code LostIndexCheck})
  *               |       or leadership is lost (unless the query allows stale results)
  *               +-----> canceled by the caller, without a response
  * </pre>

@@ -7,7 +7,6 @@ import dev.praetor.base.Bytes;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
-import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.SleepingTimers;
 import dev.praetor.consensus.CommitListener;
 import dev.praetor.consensus.Consensus;
@@ -54,7 +53,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
@@ -154,32 +152,22 @@ class LocalSnapshotsTest {
         assertThat(keys()).isEqualTo("a=1 b=2 c=3 ");
     }
 
-    /** An operator tries a snapshot again, then a newer one, and then one whose own history has been rebuilt. */
+    /** Each new cluster is restored from a snapshot of the one before it. */
     @Test
-    void eachRebuildContinuesAboveTheEarlierOnes() throws Exception {
-        put("a", "old");
-        byte[] older = bytes(await(snapshots.save(SAVE)));
-        put("a", "new");
-        byte[] newer = bytes(await(snapshots.save(SAVE)));
-        Instant time = Instant.parse("2027-01-01T00:00:00Z");
-        long highest = 0;
-        for (byte[] archive : List.of(newer, older, older, newer)) {
-            time = time.plusSeconds(1);
-            assertThat(rebuild(archive, time)).isGreaterThan(highest);
-            for (int write = 0; write < 10; write++) {
-                put("a", "lost " + write);
-            }
-            highest = consensus.snapshot().index();
+    void rebuildsSkipIndexesButStayWithin32Bits() throws Exception {
+        put("a", "kept");
+        for (int round = 0; round < 30; round++) {
+            long before = consensus.snapshot().index();
+            assertThat(rebuild("server " + round)).isBetween(before + 10_000_000, before + 17_000_000);
         }
-        byte[] rebuilt = bytes(await(snapshots.save(SAVE)));
-        assertThat(rebuild(rebuilt, Instant.EPOCH) - highest).isBetween(100_000_000L, 100_000_010L);
-        assertThat(rebuild(older, Instant.parse("9999-01-01T00:00:00Z"))).isBetween(highest, 1L << 53);
+        assertThat(consensus.snapshot().index()).isLessThan(500_000_000);
+        assertThat(keys()).isEqualTo("a=kept ");
     }
 
-    private long rebuild(byte[] archive, Instant time) throws Exception {
+    private long rebuild(String server) throws Exception {
+        byte[] archive = bytes(await(snapshots.save(SAVE)));
         consensus.close();
-        clock = new ManualClock(time.toEpochMilli());
-        start("server of " + time);
+        start(server);
         restore(archive);
         return consensus.snapshot().index();
     }

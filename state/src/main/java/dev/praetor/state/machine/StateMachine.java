@@ -240,7 +240,10 @@ public final class StateMachine {
     }
 
     private void skipLostIndexes(long raftIndex) {
-        @Unsigned long next = Math.max(index + RestoreRequest.SKIPPED_INDEXES, clientIndex(raftIndex));
+        long skip = UsedFeatures.version(transaction).includes(ClusterVersion.V5)
+                ? RestoreRequest.indexesToSkip(index)
+                : RestoreRequest.SKIPPED_INDEXES;
+        @Unsigned long next = Math.max(index + skip, clientIndex(raftIndex));
         if (UsedFeatures.contains(transaction, Feature.KEY_INDEXES)) {
             transaction.begin(next);
             RestoredKeys.reindex(transaction);

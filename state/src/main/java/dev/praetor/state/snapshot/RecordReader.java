@@ -16,6 +16,7 @@ import dev.praetor.state.table.Transaction;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongUnaryOperator;
 
 /**
  * Loads snapshot records into tables, preserving their indexes. Records without a table are kept verbatim. Not
@@ -64,12 +65,12 @@ final class RecordReader implements RecordFormat.Target {
         }
     }
 
-    /** Returns a valid header with its index raised by {@code increase}, and at least to {@code minimum}. */
-    static byte[] raiseIndex(byte[] header, long increase, long minimum) {
+    /** Returns a valid header with its index raised by the result of {@code skip} for that index. */
+    static byte[] raiseIndex(byte[] header, LongUnaryOperator skip) {
         MsgpackReader in = new MsgpackReader(header);
         @Unsigned long lastIndex = in.beginStruct(HEADER) && in.nextField() >= 0 ? in.uint64() : 0;
         MsgpackWriter raised = new MsgpackWriter();
-        StateStreamWriter.writeHeader(Math.min(Math.max(lastIndex + increase, minimum), MAX_INDEX), raised);
+        StateStreamWriter.writeHeader(Math.min(lastIndex + skip.applyAsLong(lastIndex), MAX_INDEX), raised);
         return raised.toByteArray();
     }
 

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.function.LongUnaryOperator;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -25,17 +26,19 @@ public final class RestoreSteps {
     /** The approximate size of a step. A longer record is split across steps. */
     static final int STEP_BYTES = 256 << 10;
 
+    /** Consul's later log entries need indexes below the restore's, even if its index is about to exceed 32 bits. */
+    private static final long MIN_TAKEOVER_SKIP = 100_000;
+
     private final String id;
     private final StateStream state;
     private final ArrayDeque<RestoreRequest> ready = new ArrayDeque<>();
-    private final boolean skipIndexes;
     private final UnaryOperator<CAConfiguration> admitCa;
     private final KeptIntentions intentions = new KeptIntentions();
 
     /** The records that follow the snapshot's own; null until those have been read. */
     private @Nullable ArrayDeque<byte[]> additions;
 
-    private long minIndex;
+    private @Nullable LongUnaryOperator skip;
     private long sequence;
     private long keys;
     private byte @Nullable [] lookahead;
@@ -46,16 +49,14 @@ public final class RestoreSteps {
      * @param id a unique ID for the restore
      */
     public RestoreSteps(String id, InputStream state) {
-        this(id, state, false, UnaryOperator.identity());
+        this(id, state, UnaryOperator.identity());
     }
 
     /**
-     * @param skipIndexes whether to continue {@link RestoreRequest#SKIPPED_INDEXES} above the snapshot's index
      * @param admitCa returns the CA configuration to store in place of the snapshot's
      */
-    public RestoreSteps(String id, InputStream state, boolean skipIndexes, UnaryOperator<CAConfiguration> admitCa) {
+    public RestoreSteps(String id, InputStream state, UnaryOperator<CAConfiguration> admitCa) {
         this.admitCa = admitCa;
-        this.skipIndexes = skipIndexes;
         this.id = id;
         this.state = new StateStream(state);
     }
@@ -63,19 +64,17 @@ public final class RestoreSteps {
     /**
      * Returns the steps that restore another cluster's snapshot, whose clients may have seen later indexes. The first step
      * carries the resulting index, so every release applies it in the same way.
-     *
-     * @param minIndex the lowest index to continue from
      */
-    public static RestoreSteps forRebuild(
-            String id, InputStream state, long minIndex, UnaryOperator<CAConfiguration> admitCa) {
-        RestoreSteps steps = new RestoreSteps(id, state, true, admitCa);
-        steps.minIndex = minIndex;
+    public static RestoreSteps forRebuild(String id, InputStream state, UnaryOperator<CAConfiguration> admitCa) {
+        RestoreSteps steps = new RestoreSteps(id, state, admitCa);
+        steps.skip = RestoreRequest::indexesToSkip;
         return steps;
     }
 
     /** Returns the steps that copy a running Consul cluster's state, whose rows keep their indexes. */
     public static RestoreSteps forTakeover(String id, InputStream state, UnaryOperator<CAConfiguration> admitCa) {
-        RestoreSteps steps = new RestoreSteps(id, state, true, admitCa);
+        RestoreSteps steps = new RestoreSteps(id, state, admitCa);
+        steps.skip = index -> Math.max(RestoreRequest.indexesToSkip(index), MIN_TAKEOVER_SKIP);
         steps.commitData = RestoreRequest.KEEP_INDEXES;
         return steps;
     }
@@ -105,9 +104,7 @@ public final class RestoreSteps {
     private void read() throws IOException {
         if (sequence == 0) {
             byte[] header = state.header();
-            add(
-                    RestoreRequest.BEGIN,
-                    skipIndexes ? RecordReader.raiseIndex(header, RestoreRequest.SKIPPED_INDEXES, minIndex) : header);
+            add(RestoreRequest.BEGIN, skip == null ? header : RecordReader.raiseIndex(header, skip));
             lookahead = nextRecord();
             return;
         }

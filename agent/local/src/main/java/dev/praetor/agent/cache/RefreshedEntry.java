@@ -6,6 +6,8 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.model.request.QueryOptions;
+import dev.praetor.model.request.QueryOptionsBuilder;
+import dev.praetor.protocol.LostIndexCheck;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
 import java.time.Duration;
@@ -99,7 +101,26 @@ final class RefreshedEntry<Q, R> implements Entry<R> {
         if (first != null) {
             first.loop.begin();
         }
-        return waiter.reply;
+        return LostIndexCheck.during(
+                waiter.reply, timers, () -> isBehind(options.minQueryIndex()), () -> readBehindEntry(options));
+    }
+
+    /** Sends a reader's own query to the servers, once the entry has an index that the response must reach. */
+    private Reply<Cached<R>> readBehindEntry(QueryOptions options) {
+        if (isBehind(1)) {
+            return LostIndexCheck.retry();
+        }
+        QueryOptions uncached = QueryOptionsBuilder.from(options)
+                .useCache(false)
+                .allowStale(true)
+                .build();
+        return source.fetchUncached(uncached)
+                .then(found ->
+                        isBehind(source.indexOf(found.response()) + 1) ? Reply.of(found) : LostIndexCheck.retry());
+    }
+
+    private synchronized boolean isBehind(long other) {
+        return Long.compareUnsigned(other, index) > 0;
     }
 
     @GuardedBy("this")
@@ -143,11 +164,13 @@ final class RefreshedEntry<Q, R> implements Entry<R> {
             if (!from.equals(refresh)) {
                 return;
             }
+            // The leader has confirmed a lower index, so the readers' indexes are from a lost history.
+            boolean wentBack = Long.compareUnsigned(source.indexOf(response), index) < 0;
             latest = response;
             index = source.indexOf(response);
             firstFailureNanos = null;
             for (Waiter<R> waiter : waiters) {
-                if (Freshness.isAfter(index, waiter.minIndex)) {
+                if (wentBack || Freshness.isAfter(index, waiter.minIndex)) {
                     waiter.cancelDeadline();
                     served.add(waiter);
                 }

@@ -544,6 +544,15 @@ final class HealthView {
         return state instanceof Live live && live.from() != null ? live : null;
     }
 
+    boolean isLive() {
+        return state instanceof Live;
+    }
+
+    /** Returns whether an index is above the last one that the view has shown, which is 0 at first. */
+    synchronized boolean isBehind(@Unsigned long index) {
+        return Long.compareUnsigned(index, shown) > 0;
+    }
+
     /** Keeps the view open without readers. The listener is notified when it ends, at once if it already has. */
     void pin(Consumer<Status> listener) {
         Status ended;

@@ -13,6 +13,7 @@ import dev.praetor.model.request.ServiceSpecificRequest;
 import dev.praetor.model.request.ServiceSpecificRequestBuilder;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.LostIndexCheck;
 import dev.praetor.protocol.MethodRouter.Handler;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
@@ -155,11 +156,26 @@ final class StreamedHealth implements Handler<ServiceSpecificRequest, IndexedChe
                     index -> fallbackQuery(serviceRequest, index, caller, deadline),
                     view::remove);
             if (view.add(reader, jittered(wait))) {
-                return reader.reply();
+                return LostIndexCheck.during(
+                        reader.reply(),
+                        context.timers(),
+                        () -> view.isBehind(options.minQueryIndex()),
+                        () -> readBehindView(view, serviceRequest, caller, deadline));
             }
             remove(key, view);
         }
         return delegate.call(serviceRequest, caller);
+    }
+
+    /** Sends a reader's own query to the servers, once the view has an index that the response must reach. */
+    private Reply<RpcResponse<IndexedCheckServiceNodes>> readBehindView(
+            HealthView view, ServiceSpecificRequest request, Caller caller, long deadline) {
+        if (!view.isLive()) {
+            return LostIndexCheck.retry();
+        }
+        return fallbackQuery(request, request.options().minQueryIndex(), caller, deadline)
+                .then(found ->
+                        view.isBehind(found.value().meta().index() + 1) ? Reply.of(found) : LostIndexCheck.retry());
     }
 
     /** Adds up to a sixteenth of jitter, as servers do, so that readers do not return together. */

@@ -28,6 +28,7 @@ import dev.praetor.server.journal.Restores;
 import dev.praetor.server.journal.Section;
 import dev.praetor.server.journal.Selection;
 import dev.praetor.server.module.ServerContext;
+import dev.praetor.server.route.AppliedIndex;
 import dev.praetor.state.table.Names;
 import java.util.EnumSet;
 import java.util.List;
@@ -48,11 +49,21 @@ record ListHistory(JournalReads reads, ServerContext context) implements Service
     @Override
     public Reply<RpcResponse<IndexedHistory>> call(HistoryRequest request, Permissions permissions) {
         QueryOptions options = request.options();
-        Reply<Boolean> due =
-                options.minQueryIndex() == 0 || permissions.nonBlocking() ? Reply.of(true) : awaitRecord(options);
-        return due.then(_ -> reads.read(
-                options.requireConsistent() || isAheadOfLeader(request),
-                view -> Responses.unshared(list(view, request, permissions))));
+        Reply<Boolean> due = options.minQueryIndex() == 0 || permissions.nonBlocking()
+                ? Reply.of(true)
+                : context.watches()
+                        .applied()
+                        .unlessLost(AppliedIndex.impliedBy(options), awaitRecord(options), () -> Reply.of(true));
+        return due.then(_ -> {
+            boolean confirmed = options.requireConsistent() || isAheadOfLeader(request);
+            return reads.read(confirmed, view -> {
+                if (confirmed && request.follow() && Point.indexOrZero(request.since()) > view.index()) {
+                    throw HistoryException.gone(
+                            view.index(), "index " + request.since() + " belongs to a history that was lost");
+                }
+                return Responses.unshared(list(view, request, permissions));
+            });
+        });
     }
 
     /**
@@ -60,7 +71,8 @@ record ListHistory(JournalReads reads, ServerContext context) implements Service
      * server must confirm its leadership before it rejects the index as being in the future.
      */
     private boolean isAheadOfLeader(HistoryRequest request) {
-        return !request.options().allowStale()
+        return (!request.options().allowStale()
+                        || context.consensus().leadership().leading())
                 && Point.indexOrZero(request.since()) > reads.journal().index();
     }
 

@@ -20,7 +20,6 @@ import dev.praetor.protocol.KvMethods;
 import dev.praetor.server.TestCluster;
 import dev.praetor.server.TestRestores;
 import dev.praetor.server.TestServer;
-import dev.praetor.server.route.AppliedIndex;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.kv.Deadlines;
 import dev.praetor.state.system.SystemStateModule;
@@ -163,12 +162,13 @@ class KeyTtlTest {
                         .minAppliedIndex(new MinIndex(index))
                         .build());
 
-        TestServer.Call<IndexedDirEntries> timedOut = third.start(KvMethods.GET, read);
-        third.advance(Duration.ofSeconds(4));
-        TestServer.Call<IndexedDirEntries> waiting = third.start(KvMethods.GET, read);
-        assertThat(timedOut.isDone()).isFalse();
+        TestServer.Call<IndexedDirEntries> fromLeader = third.start(KvMethods.GET, read);
+        assertThat(fromLeader.isDone()).isFalse();
         third.advance(Duration.ofSeconds(1));
-        assertThat(timedOut.error()).startsWith(AppliedIndex.NOT_APPLIED + index);
+        assertThat(fromLeader.value().entries()).hasSize(1);
+
+        TestServer.Call<IndexedDirEntries> waiting = third.start(KvMethods.GET, read);
+        assertThat(waiting.isDone()).isFalse();
         cluster.resume(2);
         assertThat(waiting.value().entries()).hasSize(1);
     }

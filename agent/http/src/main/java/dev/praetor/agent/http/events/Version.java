@@ -55,7 +55,7 @@ record Version<R>(RowType<R> type, FollowResponse response, List<R> rows, Encodi
 
     /** Returns whether a client that has an earlier version may get a delta, which it may not across a restore. */
     boolean continues(Version<R> earlier) {
-        return response.restoreIndex() == earlier.response.restoreIndex();
+        return response.restoreIndex() == earlier.response.restoreIndex() && index() >= earlier.index();
     }
 
     byte[] snapshot() {

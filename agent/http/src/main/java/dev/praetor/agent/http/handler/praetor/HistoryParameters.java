@@ -13,6 +13,9 @@ import dev.praetor.model.history.HistoryKind;
 import dev.praetor.model.history.HistoryRequest;
 import dev.praetor.model.history.NameFilter;
 import dev.praetor.model.history.Point;
+import dev.praetor.model.request.MinIndex;
+import dev.praetor.model.request.QueryOptions;
+import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.wire.Unsigned;
 import java.util.List;
 import java.util.stream.Stream;
@@ -54,7 +57,20 @@ public final class HistoryParameters {
                 parameters.has("collapse"),
                 kinds.isEmpty() || kinds.contains(trial),
                 kinds.contains(HistoryRequest.MAINTENANCE),
-                common.options(request));
+                options(request, common));
+    }
+
+    /** In a stale read, the cursor may be ahead of the server, which must then catch up or have the leader check it. */
+    private static QueryOptions options(Request request, CommonParameters common) {
+        QueryOptions options = common.options(request);
+        long since = request.parameters().has("follow")
+                ? Point.indexOrZero(request.parameters().text("since"))
+                : 0;
+        return since == 0 || !options.allowStale() || options.minAppliedIndex() != null
+                ? options
+                : QueryOptionsBuilder.from(options)
+                        .minAppliedIndex(new MinIndex(since))
+                        .build();
     }
 
     /** Returns a point as the client wrote it, or an empty string if the parameter is absent. */
