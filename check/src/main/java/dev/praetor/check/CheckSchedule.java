@@ -1,14 +1,14 @@
 package dev.praetor.check;
 
-import dev.praetor.base.time.Backoff;
 import dev.praetor.model.catalog.HealthCheck;
 import java.time.Duration;
+import java.util.OptionalLong;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when one check is probed, and which results change its status. Pure: times are monotonic nanoseconds from the
- * caller, which also serializes the calls.
+ * Decides when one check is probed. {@link Assessment} decides what the results mean. Pure: times are monotonic
+ * nanoseconds from the caller, which also serializes the calls.
  *
  * <p><b>The problem.</b> With only <i>regular</i> probes, one per interval, a crashed instance gets traffic for half an
  * interval on average, and a new one waits as long for its first request. A shorter interval costs probes all the time.
@@ -16,96 +16,108 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>When it is new, and when its port gains a listener. A program often registers or listens before it is ready, so
- *       these probes repeat with a doubling delay until one succeeds, and their failures are discarded. The repeats of a
- *       new check end at its first regular probe, and those after a gain end within one interval.
- *   <li>When its port loses its listener. This probe runs once, and its failure is not discarded.
+ *       these probes repeat with a doubling delay, until one succeeds or an interval has passed.
+ *   <li>When its port {@linkplain ListenerHistory loses its listener}. The probe is needed because the port may be
+ *       forwarded without a listener, as Docker does, or the listener may be back already.
+ *   <li>At least once a second while the check is suspect.
  * </ul>
  *
- * <p><b>The invariants.</b>
+ * <p><b>The invariant.</b> The regular probes run at the same times, and find the same program, as without early probes.
+ * They therefore also stay spread over their interval, even if all checks start or crash together.
  *
- * <ol>
- *   <li>Only a probe changes a status. Marking a check critical when its listener disappears does not work: the port
- *       may be forwarded without a listener, as Docker does, or the listener may be back already.
- *   <li>Early probes never move the regular ones, which therefore stay spread over their interval, even if all checks
- *       start or crash together. Probes do not overlap, so an early probe that is still running when a regular one is due
- *       takes its place.
- *   <li>Early results never count toward a threshold; see {@link Thresholds#updateEarly}.
- *   <li>Early probes are limited per check and per process. A probe over a limit waits. The last one that a check may
- *       send is reserved for a loss, so a crash loop cannot use up the limit and leave a dead instance passing.
- * </ol>
- *
- * <p><b>Listeners</b> are sampled, so a program can start, pass a probe and crash between two samples. A check that starts
- * to succeed is therefore assumed to have a listener, and the next sample without one is a loss. For a forwarded port,
- * that costs one extra probe per recovery.
+ * <ul>
+ *   <li>A regular probe does not wait for an early one. It supersedes that probe, whose result is then ignored.
+ *   <li>No early probe starts during a regular one or shortly before it, because the program might still be busy or not
+ *       yet listening again.
+ * </ul>
  */
 public final class CheckSchedule {
 
     public static final Duration MINIMUM_INTERVAL = Duration.ofSeconds(1);
 
-    /** The early probes that one check may send at once, and per second after that. */
-    static final int CHECK_BURST = 20;
-
-    static final int CHECK_RATE = 1;
-
-    /** The same for all checks together. The first probe after a listener's change may exceed the burst by as much again. */
-    static final int SHARED_BURST = 100;
-
-    static final int SHARED_RATE = 200;
-
     private static final long SECOND = Duration.ofSeconds(1).toNanos();
+
+    /** A new check does not pass early for this long, because a script may be about to drain it or add another check. */
+    private static final long HOLD = SECOND;
+
+    /** A command gets no early probes, and may hide its whole node until its first run. */
+    private static final long MAX_FIRST_COMMAND_DELAY = Duration.ofMinutes(1).toNanos();
+
+    private static final long FIRST_REPEAT = Duration.ofMillis(50).toNanos();
 
     /** Keeps differences between times from overflowing. */
     private static final Duration MAXIMUM_INTERVAL = Duration.ofNanos(Long.MAX_VALUE / 4);
 
-    private static final Backoff REPEATS = new Backoff(Duration.ofMillis(50), MAXIMUM_INTERVAL);
-
-    private enum Reason {
-        REGULAR,
-        /** The check is new, or an early probe is repeated. */
-        STARTING,
-        GAIN,
-        LOSS
-    }
-
     private final long interval;
-    private final Thresholds thresholds;
-    private final @Nullable SharedLimit shared;
-    private final Allowance allowance;
+    private final Assessment assessment;
+    private final ListenerHistory port;
+    private final @Nullable EarlyProbeLimit limit;
+    private final EarlyProbeLimit.Allowance allowance;
 
     private long regularAt;
-    private @Nullable Reason pending;
-    private long pendingAt;
-    private long repeatUntil;
-    private int repeats;
-    private @Nullable Reason running;
-    private long startedAt;
-    private boolean succeeded;
-    private boolean listening;
+    private boolean regularRuns;
 
-    private CheckSchedule(Probe probe, String status, @Nullable SharedLimit shared, long now) {
-        this.interval = intervalNanos(probe);
-        this.thresholds = Thresholds.resuming(probe, status);
-        this.shared = CheckKind.running(probe).runsCommand() ? null : shared;
-        this.allowance = new Allowance(now);
-        this.repeatUntil = now;
+    /** Added to the pause after the first regular probe, if that was moved from its random point. */
+    private long shift;
+
+    private @Nullable ProbeReason pending;
+    private long pendingAt;
+    private long heldUntil;
+    private long repeatsFrom;
+    private long repeatsUntil;
+    private boolean earlyRuns;
+    private boolean superseded;
+
+    private long startedAt;
+
+    /** The duration of the fastest successful regular probe, or 0 if there was none. At most a second counts, in case it stalled. */
+    private long latency;
+
+    private CheckSchedule(Probe probe, Assessment assessment, @Nullable EarlyProbeLimit limit, long now) {
+        this.interval = probe.interval().compareTo(MAXIMUM_INTERVAL) > 0
+                ? MAXIMUM_INTERVAL.toNanos()
+                : Math.max(probe.interval().toNanos(), MINIMUM_INTERVAL.toNanos());
+        this.assessment = assessment;
+        this.port = new ListenerHistory(assessment.isSuspect(), now);
+        this.limit = CheckKind.running(probe).runsCommand() ? null : limit;
+        this.allowance = new EarlyProbeLimit.Allowance(now);
+        this.heldUntil = now;
+        this.repeatsUntil = now;
     }
 
     /**
-     * Returns the schedule of a check that an agent starts. Its first regular probe comes at a random point of the
-     * interval, or within a second if the check shows a saved status, which may be outdated.
+     * Returns the schedule of a check that an agent has registered or loaded. Its first regular probe comes at a random
+     * point of the interval.
      *
-     * @param resumedStatus the status from before a planned restart, or null
-     * @param shared null for no early probes; script and Docker checks never get any
+     * @param limit null for no early probes; script and Docker checks never get any
      */
     public static CheckSchedule onAgent(
-            Probe probe,
-            @Nullable String resumedStatus,
-            @Nullable SharedLimit shared,
-            RandomGenerator random,
-            long now) {
-        CheckSchedule schedule = new CheckSchedule(probe, resumedStatus == null ? "" : resumedStatus, shared, now);
-        schedule.regularAt = now + random.nextLong(resumedStatus == null ? schedule.interval : SECOND);
-        schedule.probeUntilSuccess(Reason.STARTING, now, schedule.regularAt);
+            Probe probe, Assessment assessment, @Nullable EarlyProbeLimit limit, RandomGenerator random, long now) {
+        CheckSchedule schedule = new CheckSchedule(probe, assessment, limit, now);
+        boolean command = CheckKind.running(probe).runsCommand();
+        long drawn =
+                random.nextLong(command ? Math.min(schedule.interval, MAX_FIRST_COMMAND_DELAY) : schedule.interval);
+        long first = drawn;
+        if (!command && assessment.isCritical() && !assessment.awaitsSuccess()) {
+            // A warm-up starts at once. Its second probe, in the second half of the interval, spreads the later ones.
+            first = drawn % (SECOND / 4);
+            schedule.shift = (schedule.interval + drawn) / 2 - first - schedule.interval;
+        } else if (!command && drawn > HOLD && drawn < HOLD + ListenerHistory.RELISTEN) {
+            // This probe is too close to allow an early one, so it comes almost as soon as that would have.
+            first = HOLD + (drawn - HOLD) / 8;
+            schedule.shift = drawn - first;
+        }
+        schedule.regularAt = now + first;
+        schedule.heldUntil = assessment.isCritical() ? now + HOLD : now;
+        schedule.probeUntilSuccess(ProbeReason.REPEAT, now);
+        return schedule;
+    }
+
+    /** Returns the schedule of a check that shows a saved status. That may be outdated, so it is probed within a second. */
+    public static CheckSchedule resumed(
+            Probe probe, String status, @Nullable EarlyProbeLimit limit, RandomGenerator random, long now) {
+        CheckSchedule schedule = new CheckSchedule(probe, Assessment.resumed(probe, status), limit, now);
+        schedule.regularAt = now + random.nextLong(SECOND);
         return schedule;
     }
 
@@ -114,93 +126,112 @@ public final class CheckSchedule {
      * makes the leader try another server, and a new check then repeats it for one interval. The exception is a new check
      * that is passing: it has a status to lose, so it starts as on an agent.
      *
-     * @param status the status from which thresholds count; if empty, the first result takes effect
-     * @param shared null if the check is not new, but has only moved to this server
-     * @param start the time of the first probe
+     * @param status the status from which thresholds count; empty if the check has had no result
+     * @param limit null if the check is not new, but has only moved to this server
+     * @param start the earliest time for the first probe
      */
-    public static CheckSchedule onServer(Probe probe, String status, @Nullable SharedLimit shared, long start) {
-        CheckSchedule schedule = new CheckSchedule(probe, status, shared, start);
-        long grace = shared != null && status.equals(HealthCheck.PASSING) ? shared.below(schedule.interval) : 0;
-        schedule.regularAt = start + grace;
-        schedule.probeUntilSuccess(Reason.STARTING, start, start + (grace > 0 ? grace : schedule.interval));
+    public static CheckSchedule onServer(Probe probe, String status, @Nullable EarlyProbeLimit limit, long start) {
+        Assessment assessment = status.isEmpty()
+                ? Assessment.registered(probe, HealthCheck.CRITICAL, false, null)
+                : Assessment.resumed(probe, status);
+        CheckSchedule schedule = new CheckSchedule(probe, assessment, limit, start);
+        schedule.regularAt = start;
+        if (limit != null) {
+            schedule.regularAt += status.equals(HealthCheck.PASSING)
+                    ? limit.randomBelow(schedule.interval)
+                    : status.isEmpty() ? HOLD : 0;
+            schedule.heldUntil = status.isEmpty() ? start + HOLD : start;
+        }
+        schedule.probeUntilSuccess(ProbeReason.REPEAT, start);
         return schedule;
-    }
-
-    private static long intervalNanos(Probe probe) {
-        return probe.interval().compareTo(MAXIMUM_INTERVAL) > 0
-                ? MAXIMUM_INTERVAL.toNanos()
-                : Math.max(probe.interval().toNanos(), MINIMUM_INTERVAL.toNanos());
     }
 
     /** Returns whether {@link #onListener} can have an effect. */
     public boolean allowsEarlyProbes() {
-        return shared != null;
+        return limit != null;
     }
 
-    /** Returns when to call {@link #begin}. Meaningless while a probe is running. */
-    public long dueNanos() {
-        return pending != null && pendingAt - regularAt < 0 ? pendingAt : regularAt;
+    /** Returns when to call {@link #begin}, or nothing while a regular probe is running. */
+    public OptionalLong dueNanos() {
+        return regularRuns ? OptionalLong.empty() : OptionalLong.of(fitsEarlyProbe(pendingAt) ? pendingAt : regularAt);
     }
 
-    /** Returns whether the running probe is expected to fail, because its target may still be starting. */
-    public boolean expectsFailure() {
-        return running == Reason.STARTING || running == Reason.GAIN;
+    private boolean fitsEarlyProbe(long at) {
+        return pending != null && !earlyRuns && regularAt - at >= latency + port.recoveryNanos();
     }
 
-    /** Returns whether to start a probe now, which must end in {@link #finish}. If not, {@link #dueNanos} may have moved. */
-    public boolean begin(long now) {
-        if (running != null || now - dueNanos() < 0) {
-            return false;
+    /** Returns the probe to start now, which must end in {@link #finish}. If there is none, {@link #dueNanos} may have moved. */
+    public @Nullable ProbeReason begin(long now) {
+        if (regularRuns) {
+            return null;
         }
-        boolean regular = now - regularAt >= 0;
-        if (!regular && !admit(now)) {
-            return false;
+        if (now - regularAt >= 0) {
+            regularRuns = true;
+            superseded = earlyRuns;
+            startedAt = now;
+            return ProbeReason.REGULAR;
         }
-        running = regular ? Reason.REGULAR : pending;
+        ProbeReason reason = pending;
+        if (reason == null || limit == null || now - pendingAt < 0) {
+            return null;
+        }
+        pendingAt = now;
+        if (!fitsEarlyProbe(now)) {
+            return null;
+        }
+        pendingAt += limit.takeOrDelay(allowance, reason, now);
+        if (pendingAt != now) {
+            return null;
+        }
         pending = null;
-        startedAt = now;
-        return true;
+        earlyRuns = true;
+        superseded = false;
+        return reason;
     }
 
-    private boolean admit(long now) {
-        long wait = allowance.delay(pending == Reason.LOSS ? CHECK_BURST : CHECK_BURST - 1, CHECK_RATE, now);
-        if (wait == 0 && shared != null) {
-            wait = shared.takeOrDelay(pending == Reason.STARTING ? SHARED_BURST : 2 * SHARED_BURST, now);
-        }
-        if (wait > 0) {
-            pendingAt = now + wait;
-            return false;
-        }
-        allowance.take(CHECK_RATE, now);
-        return true;
-    }
-
-    /** Records the running probe's result. Returns the status to report with its output, or null to report nothing. */
-    public @Nullable String finish(String status, long now) {
-        boolean failed = status.equals(HealthCheck.CRITICAL);
-        boolean regular = running == Reason.REGULAR || now - regularAt >= 0;
-        boolean discarded = failed && expectsFailure();
-        running = null;
-        if (failed) {
-            repeat(now);
+    /** Records a probe's result, and returns its effect, or null if a regular probe has superseded it. */
+    public @Nullable CheckUpdate finish(ProbeReason reason, CheckResult result, long now) {
+        boolean failed = result.status().equals(HealthCheck.CRITICAL);
+        CheckUpdate update;
+        if (reason == ProbeReason.REGULAR) {
+            regularRuns = false;
+            regularAt = now + interval + shift;
+            shift = 0;
+            if (!failed && (latency == 0 || now - startedAt < latency)) {
+                latency = Math.min(now - startedAt, SECOND);
+            }
+            update = assessment.onRegular(result);
         } else {
-            listening |= !succeeded;
-            repeatUntil = now;
-            pending = pending == Reason.LOSS ? pending : null;
+            earlyRuns = false;
+            if (superseded) {
+                return null;
+            }
+            update = assessment.onEarly(result, reason == ProbeReason.LOSS);
         }
-        succeeded = !failed;
-        if (regular) {
-            // Counts as if the probe had started when the regular one was due.
-            regularAt = now + Math.max(0, regularAt - startedAt) + interval;
-            return thresholds.update(status);
+        pending = null;
+        if (!failed) {
+            repeatsUntil = now;
+            if (reason != ProbeReason.LOSS) {
+                port.onSuccess(now);
+            }
+            return update;
         }
-        return discarded ? null : thresholds.updateEarly(status);
+        // A failure after a loss, or a regular one, may be due to a crash that the next sample shows.
+        boolean mayBeStarting = update.early() && reason != ProbeReason.LOSS;
+        if (mayBeStarting) {
+            port.onProbe(now);
+        }
+        if (mayBeStarting || assessment.awaitsSuccess()) {
+            repeat(now);
+        }
+        return update;
     }
 
     private void repeat(long now) {
-        if (pending == null && now - repeatUntil < 0) {
-            pendingAt = now + REPEATS.exact(++repeats).toNanos();
-            pending = pendingAt - repeatUntil < 0 ? Reason.STARTING : null;
+        long doubled = Math.max(FIRST_REPEAT, now - repeatsFrom);
+        long at = now + (assessment.isSuspect() ? Math.min(doubled, SECOND) : doubled);
+        if (assessment.isSuspect() || at - repeatsUntil < 0) {
+            schedule(ProbeReason.REPEAT, at);
         }
     }
 
@@ -210,69 +241,47 @@ public final class CheckSchedule {
      * @return whether {@link #dueNanos} may have moved
      */
     public boolean onListener(boolean present, long now) {
-        if (shared == null || present == listening) {
+        // What the sample means depends on the running probe's result, and another sample follows that.
+        if (limit == null || regularRuns || earlyRuns) {
             return false;
         }
-        listening = present;
-        if (present) {
-            probeUntilSuccess(Reason.GAIN, now, now + interval);
-        } else {
-            pending = Reason.LOSS;
-            pendingAt = now;
-            repeatUntil = now;
-        }
-        return true;
-    }
-
-    private void probeUntilSuccess(Reason reason, long from, long until) {
-        if (shared != null) {
-            pending = reason;
-            pendingAt = from;
-            repeatUntil = until;
-            repeats = 0;
-        }
-    }
-
-    /** Limits the early probes of all checks of an agent, or of all that a server runs. Thread-safe. */
-    public static final class SharedLimit {
-
-        private final Allowance allowance;
-        private final RandomGenerator random;
-
-        public SharedLimit(RandomGenerator random, long now) {
-            this.allowance = new Allowance(now);
-            this.random = random;
-        }
-
-        private synchronized long below(long bound) {
-            return random.nextLong(bound);
-        }
-
-        /** The delay is random, so that the waiting checks do not all return at once. */
-        private synchronized long takeOrDelay(int burst, long now) {
-            if (allowance.delay(burst, SHARED_RATE, now) > 0) {
-                return 1 + below(SECOND);
+        ListenerHistory.Event event = port.onSample(present, assessment.isUnconfirmed(), now);
+        switch (event) {
+            case NONE -> {}
+            case GAIN, RETURN -> {
+                pending = pending == ProbeReason.LOSS ? null : pending;
+                if (event == ListenerHistory.Event.GAIN ? assessment.awaitsSuccess() : assessment.isSuspect()) {
+                    probeUntilSuccess(ProbeReason.GAIN, now);
+                }
             }
-            allowance.take(SHARED_RATE, now);
-            return 0;
+            case LOSS -> onLoss(now, now);
+            case DOUBTFUL_LOSS -> onLoss(now + port.patienceNanos(), now);
+        }
+        return event != ListenerHistory.Event.NONE;
+    }
+
+    private void onLoss(long probeAt, long now) {
+        repeatsFrom = now - SECOND;
+        repeatsUntil = now;
+        if (!assessment.isSuspect()) {
+            pending = null;
+            if (assessment.isSuspectable()) {
+                schedule(ProbeReason.LOSS, probeAt);
+            }
         }
     }
 
-    /** A token bucket, kept as the time at which it is full again, so that callers can use different bursts. */
-    private static final class Allowance {
-
-        private long fullAt;
-
-        Allowance(long now) {
-            fullAt = now;
+    /** A check that is not critical gets these probes too, because they find its port and its first output. */
+    private void probeUntilSuccess(ProbeReason reason, long now) {
+        if (limit != null && (assessment.awaitsSuccess() || !assessment.isCritical())) {
+            schedule(reason, now);
+            repeatsFrom = pendingAt;
+            repeatsUntil = pendingAt + interval;
         }
+    }
 
-        long delay(int burst, int rate, long now) {
-            return Math.max(0, fullAt - now - (burst - 1) * (SECOND / rate));
-        }
-
-        void take(int rate, long now) {
-            fullAt = now + Math.max(0, fullAt - now) + SECOND / rate;
-        }
+    private void schedule(ProbeReason reason, long at) {
+        pending = reason;
+        pendingAt = at - heldUntil < 0 ? heldUntil : at;
     }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.build.Seed;
 import dev.praetor.build.SeedSource;
-import dev.praetor.check.CheckSchedule.SharedLimit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -16,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs schedules against simulated programs. Times are milliseconds. */
+/** Runs schedules against scripted programs; {@code CheckTimingsTest} generates others. Times are milliseconds. */
 class CheckScheduleTest {
 
     private static final String TCP = "\"TCP\":\"a:1\",";
@@ -30,15 +29,12 @@ class CheckScheduleTest {
     private record Event(long at, long order, Runnable action) {}
 
     private record Result(
-            long started,
-            long ended,
-            String result,
-            @Nullable String reported) {}
+            long started, ProbeReason reason, @Nullable String reported) {}
 
     private final PriorityQueue<Event> events =
             new PriorityQueue<>(Comparator.comparingLong(Event::at).thenComparingLong(Event::order));
     private final Random random = new Random(Seed.VALUE);
-    private final SharedLimit limit = new SharedLimit(random, ORIGIN);
+    private final EarlyProbeLimit limit = new EarlyProbeLimit(random, ORIGIN);
     private long now;
     private long order;
 
@@ -46,12 +42,17 @@ class CheckScheduleTest {
     private final class Instance {
         final CheckSchedule schedule;
         final List<Result> results = new ArrayList<>();
-        String status = "";
+        String status = CRITICAL;
+        boolean suspect;
         boolean listening;
         boolean ready;
         boolean forwarded;
         long latency;
-        private boolean busy;
+
+        /** How long the port closes after each request. */
+        long relisten;
+
+        private long timer;
 
         Instance(CheckSchedule schedule) {
             this.schedule = schedule;
@@ -71,29 +72,40 @@ class CheckScheduleTest {
             }
         }
 
+        boolean isListed() {
+            return !suspect && !status.equals(CRITICAL);
+        }
+
         private void setTimer() {
-            if (!busy) {
-                after(Math.ceilDiv(schedule.dueNanos() - nanos(), 1_000_000), this::onTimer);
-            }
+            long current = ++timer;
+            schedule.dueNanos()
+                    .ifPresent(due -> after(Math.ceilDiv(due - nanos(), 1_000_000), () -> {
+                        if (timer == current) {
+                            onTimer();
+                        }
+                    }));
         }
 
         private void onTimer() {
-            long due = schedule.dueNanos();
-            if (!schedule.begin(nanos())) {
-                if (schedule.dueNanos() != due) {
-                    setTimer();
-                }
+            ProbeReason reason = schedule.begin(nanos());
+            setTimer();
+            if (reason == null) {
                 return;
             }
-            assertThat(busy).as("probes overlap").isFalse();
-            busy = true;
             long started = now;
             String result = listening && ready ? PASSING : CRITICAL;
+            if (listening && relisten > 0) {
+                listening = false;
+                after(relisten, () -> set(true, ready));
+            }
             after(latency, () -> {
-                String reported = schedule.finish(result, nanos());
-                results.add(new Result(started, now, result, reported));
+                CheckUpdate update = schedule.finish(reason, new CheckResult(result, ""), nanos());
+                String reported = update == null || update.shown() == null
+                        ? null
+                        : update.shown().status();
+                results.add(new Result(started, reason, reported));
                 status = reported == null ? status : reported;
-                busy = false;
+                suspect = update == null ? suspect : update.suspicion() != null;
                 setTimer();
                 after(200, this::sample);
             });
@@ -101,6 +113,13 @@ class CheckScheduleTest {
 
         List<Long> starts() {
             return results.stream().map(Result::started).toList();
+        }
+
+        List<Long> starts(boolean regular) {
+            return results.stream()
+                    .filter(result -> (result.reason() == ProbeReason.REGULAR) == regular)
+                    .map(Result::started)
+                    .toList();
         }
     }
 
@@ -123,59 +142,100 @@ class CheckScheduleTest {
     }
 
     private Instance start(String fields) {
-        return new Instance(CheckSchedule.onAgent(Definitions.of(fields).probe(), null, limit, random, nanos()));
+        return start(fields, false);
     }
 
+    private Instance start(String fields, boolean wasHealthy) {
+        Probe probe = Definitions.of(fields).probe();
+        Assessment assessment = Assessment.registered(probe, CRITICAL, wasHealthy, null);
+        return new Instance(CheckSchedule.onAgent(probe, assessment, limit, random, nanos()));
+    }
+
+    /** Returns an instance two seconds after its start. */
     private Instance startPassing(String fields) {
-        Instance instance = start(fields).set(true, true);
-        advance(1000);
+        Instance instance = start(fields, true).set(true, true);
+        advance(2000);
         assertThat(instance.status).isEqualTo(PASSING);
         assertThat(instance.results).hasSize(1);
         return instance;
     }
 
+    /** Advances to the end of an instance's next regular probe. */
+    private void advanceToRegular(Instance instance) {
+        int before = instance.starts(true).size();
+        while (instance.starts(true).size() == before) {
+            advance(1);
+        }
+    }
+
     @Test
-    void newCheckRepeatsUntilItPassesAndDiscardsItsFailures() {
+    void newCheckWaitsASecondThenRepeatsUntilItPassesAndDiscardsItsFailures() {
         Instance instance = start(RARE);
-        advance(1000);
-        assertThat(instance.status).isEmpty();
+        advance(2000);
+        assertThat(instance.results).extracting(Result::reported).containsOnlyNulls();
 
         instance.listening = true;
         instance.ready = true;
         advance(60_000);
 
-        assertThat(instance.starts()).containsExactly(0L, 50L, 150L, 350L, 750L, 1550L);
+        assertThat(instance.starts()).containsExactly(1000L, 1050L, 1100L, 1200L, 1400L, 1800L, 2600L);
         assertThat(instance.status).isEqualTo(PASSING);
     }
 
     @Test
-    void repeatsOfANewCheckEndWithItsFirstRegularProbe() {
+    void everyNewInstancePassesInAboutASecondButNeverEarlyInTheFirst() {
+        List<Instance> all = IntStream.range(0, 90)
+                .mapToObj(_ -> start(TCP + "\"Interval\":\"10s\"").set(true, true))
+                .toList();
+        advance(1250);
+
+        assertThat(all).allMatch(Instance::isListed);
+        assertThat(all.stream().flatMap(each -> each.starts(false).stream())).containsOnly(1000L);
+    }
+
+    @Test
+    void repeatsOfANewCheckEndAfterOneInterval() {
         Instance instance = start(TCP + "\"Interval\":\"10s\"");
         advance(60_000);
 
-        List<Result> counted = instance.results.stream()
-                .dropWhile(result -> result.reported() == null)
-                .toList();
-        assertThat(counted).hasSizeGreaterThan(5).allMatch(result -> CRITICAL.equals(result.reported()));
-        assertThat(counted)
-                .extracting(result -> result.started() % 10_000)
-                .containsOnly(counted.getFirst().started());
+        assertThat(instance.starts(false)).isNotEmpty().allMatch(start -> start < 11_000);
+        assertThat(instance.starts(true)).hasSize(6);
     }
 
     @Test
-    void lossRunsOneProbeAndGainRepeatsUntilTheProgramIsReady() {
-        Instance instance = startPassing(RARE);
+    void lossMakesTheCheckSuspectUntilTheFirstSuccess() {
+        Instance instance = startPassing(RARE + ",\"SuccessBeforePassing\":3");
 
         instance.set(false, false);
-        advance(1000);
-        assertThat(instance.status).isEqualTo(CRITICAL);
+        advance(2500);
+        assertThat(instance.suspect).isTrue();
         instance.set(true, false);
-        advance(100);
+        advance(150);
+        assertThat(instance.suspect).isTrue();
         instance.set(true, true);
         advance(60_000);
 
-        assertThat(instance.starts()).containsExactly(0L, 1000L, 2000L, 2050L, 2150L);
-        assertThat(instance.status).isEqualTo(PASSING);
+        assertThat(instance.starts()).containsExactly(1000L, 2000L, 3000L, 4000L, 4500L, 4550L, 4600L, 4700L);
+        assertThat(instance.suspect).isFalse();
+        assertThat(instance.results).extracting(Result::reported).doesNotContain(CRITICAL);
+    }
+
+    @Test
+    void aRegularFailureReplacesTheSuspicionAndItsProbes() {
+        Instance instance = start(TCP + "\"Interval\":\"10s\"").set(true, true);
+        advanceToRegular(instance);
+        advance(1000);
+        instance.set(false, false);
+        advance(0);
+        assertThat(instance.suspect).isTrue();
+
+        advanceToRegular(instance);
+        List<Long> early = instance.starts(false);
+        advance(60_000);
+
+        assertThat(instance.suspect).isFalse();
+        assertThat(instance.status).isEqualTo(CRITICAL);
+        assertThat(instance.starts(false)).isEqualTo(early);
     }
 
     @Test
@@ -183,13 +243,44 @@ class CheckScheduleTest {
         Instance instance = start(RARE);
         instance.listening = true;
         instance.ready = true;
-        advance(10);
-        assertThat(instance.status).isEqualTo(PASSING);
+        advance(1010);
+        assertThat(instance.isListed()).isTrue();
 
         instance.listening = false;
-        advance(200);
+        advance(2200);
 
-        assertThat(instance.status).isEqualTo(CRITICAL);
+        assertThat(instance.isListed()).isFalse();
+    }
+
+    @Test
+    void noticesACrashRightAfterAProbeIfTheListenerSurvivedTheOneBefore() {
+        Instance instance = start(TCP + "\"Interval\":\"10s\"").set(true, true);
+        advanceToRegular(instance);
+        advanceToRegular(instance);
+
+        instance.set(false, false);
+        advance(2000);
+
+        assertThat(instance.suspect).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {100, 500, 1000, 5000, 9000})
+    void anEndpointThatClosesAfterEachRequestSettlesOnRegularProbes(int relisten) {
+        List<Instance> all = IntStream.range(0, 40)
+                .mapToObj(index -> start(TCP + "\"Interval\":\"10s\"").set(true, index % 4 > 0 || relisten > 1000))
+                .toList();
+        all.forEach(each -> each.relisten = relisten);
+        advance(40_000);
+
+        for (int step = 0; step < 600; step++) {
+            advance(100);
+            assertThat(all).allMatch(each -> each.isListed() == each.ready);
+        }
+        assertThat(all.stream()
+                        .filter(each -> each.ready || relisten > 200)
+                        .flatMap(each -> each.starts(false).stream()))
+                .allMatch(start -> start < 40_000);
     }
 
     @Test
@@ -203,43 +294,80 @@ class CheckScheduleTest {
     }
 
     @Test
-    void lossDoesNotFailACheckThatToleratesFailures() {
+    void aCheckThatToleratesFailuresRidesOutRestarts() {
         Instance tolerant = startPassing(RARE + ",\"FailuresBeforeCritical\":2");
         Instance warning = startPassing(RARE + ",\"FailuresBeforeWarning\":1,\"FailuresBeforeCritical\":2");
 
-        for (int round = 0; round < 5; round++) {
-            for (boolean up : List.of(true, false)) {
-                tolerant.set(up, up);
-                warning.set(up, up);
+        for (int round = 0; round < 10; round++) {
+            for (Instance each : List.of(tolerant, warning)) {
+                each.set(round % 2 == 1, true);
                 advance(1000);
-                assertThat(tolerant.status).isEqualTo(PASSING);
-                assertThat(warning.status).isEqualTo(up ? PASSING : "warning");
+                assertThat(each.status).isEqualTo(PASSING);
+                assertThat(each.suspect).isFalse();
             }
         }
     }
 
     @Test
-    void gainDoesNotPassACheckThatNeedsSeveralSuccesses() {
-        Instance instance = startPassing(RARE + ",\"SuccessBeforePassing\":2");
+    void onlyRegularProbesWarmUpANewCheck() {
+        Instance instance =
+                start(TCP + "\"Interval\":\"10s\",\"SuccessBeforePassing\":3").set(true, true);
+        advance(20_000);
 
-        for (int round = 0; round < 5; round++) {
-            for (boolean up : List.of(false, true)) {
-                instance.set(up, up);
-                advance(1000);
-                assertThat(instance.status).isEqualTo(CRITICAL);
-            }
+        assertThat(instance.starts(false)).isEmpty();
+        assertThat(instance.results).extracting(Result::reported).containsExactly(null, null, PASSING);
+        assertThat(instance.starts().getLast()).isGreaterThanOrEqualTo(15_000);
+    }
+
+    @Test
+    void aWrongEarlyPassIsNotRepeatedUntilARegularProbeSucceeds() {
+        Instance instance = start(TCP + "\"Interval\":\"10s\"");
+        List<Boolean> listed = new ArrayList<>();
+        for (int round = 0; round < 4; round++) {
+            instance.set(round == 3, true);
+            advanceToRegular(instance);
+            advance(1000);
+            instance.set(false, false);
+            advanceToRegular(instance);
+            advance(1000);
+            instance.set(true, true);
+            advance(1000);
+            listed.add(instance.isListed());
         }
+
+        assertThat(listed).containsExactly(true, false, false, true);
+    }
+
+    @Test
+    void aHungEarlyProbeDoesNotDelayOrOverruleARegularOne() {
+        Instance instance = start(TCP + "\"Interval\":\"10s\"");
+        advance(20_000);
+        advanceToRegular(instance);
+        long last = now;
+        advance(1000);
+
+        instance.latency = 9500;
+        instance.set(true, false);
+        advance(1);
+        instance.latency = 0;
+        instance.ready = true;
+        advance(10_000);
+
+        assertThat(instance.starts(true)).endsWith(last, last + 10_000);
+        assertThat(instance.results.getLast()).isEqualTo(new Result(last + 1000, ProbeReason.GAIN, null));
+        assertThat(instance.isListed()).isTrue();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"\"Args\":[\"true\"]", "\"Args\":[\"true\"],\"DockerContainerID\":\"db\""})
-    void commandsNeverRunEarly(String command) {
+    void commandsNeverRunEarlyButFirstRunWithinAMinute(String command) {
         Instance instance = start(command + ",\"Interval\":\"100000h\"").set(true, true);
-        advance(1000);
+        advance(60_000);
         instance.set(false, false);
-        advance(1000);
+        advance(60_000);
 
-        assertThat(instance.results).isEmpty();
+        assertThat(instance.results).extracting(Result::reason).containsExactly(ProbeReason.REGULAR);
+        assertThat(instance.isListed()).isTrue();
     }
 
     @Test
@@ -257,82 +385,12 @@ class CheckScheduleTest {
         Instance created = new Instance(CheckSchedule.onServer(probe, "", limit, nanos()));
         Instance passing = new Instance(CheckSchedule.onServer(probe, PASSING, limit, nanos()));
         Instance moved = new Instance(CheckSchedule.onServer(probe, PASSING, null, nanos()));
-        advance(200);
+        advance(1100);
 
+        assertThat(created.starts()).containsExactly(1000L, 1050L, 1100L);
         assertThat(created.results).extracting(Result::reported).containsExactly(CRITICAL, null, null);
-        assertThat(passing.results).extracting(Result::reported).containsExactly(null, null, null);
+        assertThat(passing.results).extracting(Result::reported).hasSize(6).containsOnlyNulls();
         assertThat(moved.results).extracting(Result::reported).containsExactly(CRITICAL);
-    }
-
-    /** The oracle is a twin without early probes, which probes the same program. */
-    @ParameterizedTest
-    @SeedSource(count = 200)
-    void earlyProbesMoveNoRegularProbeAndCountTowardNoThreshold(long seed) {
-        Random choices = new Random(seed);
-        int toFail = choices.nextInt(4);
-        int toPass = choices.nextInt(4);
-        Probe probe = Definitions.of(TCP
-                        + "\"Interval\":\"%ds\",\"FailuresBeforeCritical\":%d,\"SuccessBeforePassing\":%d"
-                                .formatted(1 + choices.nextInt(10), toFail, toPass))
-                .probe();
-        Instance early = new Instance(CheckSchedule.onAgent(probe, null, limit, new Random(seed), nanos()));
-        Instance twin = new Instance(CheckSchedule.onAgent(probe, null, null, new Random(seed), nanos()));
-
-        int longestStep = choices.nextBoolean() ? 500 : 30_000;
-        while (now < 300_000) {
-            boolean listening = choices.nextBoolean();
-            boolean ready = choices.nextInt(4) > 0;
-            List.of(early, twin).forEach(each -> each.set(listening, ready));
-            advance(1 + choices.nextInt(longestStep));
-            if (toFail > 1 && early.status.equals(CRITICAL)) {
-                assertThat(twin.results)
-                        .as("a regular probe has failed")
-                        .anyMatch(each -> each.result().equals(CRITICAL));
-            }
-        }
-
-        List<Long> regularTimes = twin.starts();
-        List<Long> earlyTimes = new ArrayList<>(early.starts());
-        regularTimes.forEach(time -> assertThat(earlyTimes.remove(time)).isTrue());
-        assertWithinLimit(earlyTimes, CheckSchedule.CHECK_BURST, CheckSchedule.CHECK_RATE);
-        assertThresholdsHold(early.results, twin.results, toFail, toPass);
-    }
-
-    private static void assertThresholdsHold(List<Result> all, List<Result> regular, int toFail, int toPass) {
-        Result shown = null;
-        for (Result each : all) {
-            if (each.reported() == null) {
-                continue;
-            }
-            assertThat(each.reported())
-                    .as("only a probe's result becomes a status")
-                    .isEqualTo(each.result());
-            int needed = each.result().equals(CRITICAL) ? toFail : toPass;
-            if (shown != null && !shown.result().equals(each.result()) && needed > 1) {
-                long since = each.result().equals(PASSING) ? shown.ended() : 0;
-                List<String> counted = regular.stream()
-                        .filter(other -> other.ended() >= since && other.ended() <= each.ended())
-                        .map(Result::result)
-                        .toList();
-                long streak = counted.reversed().stream()
-                        .takeWhile(each.result()::equals)
-                        .count();
-                // As in Consul, a check whose first result is a failure has reached its threshold.
-                boolean failedFromTheStart = streak > 0
-                        && streak == counted.size()
-                        && each.result().equals(CRITICAL)
-                        && all.stream()
-                                .filter(other -> other.reported() != null)
-                                .findFirst()
-                                .orElseThrow()
-                                .result()
-                                .equals(CRITICAL);
-                assertThat(streak >= needed || failedFromTheStart)
-                        .as("%s after %s", each, counted)
-                        .isTrue();
-            }
-            shown = each;
-        }
     }
 
     private static void assertWithinLimit(List<Long> times, int burst, int rate) {
@@ -347,21 +405,25 @@ class CheckScheduleTest {
 
     @ParameterizedTest
     @SeedSource(count = 20)
-    void crashLoopIsLimitedAndNeverLeavesADeadInstancePassing(long seed) {
+    void crashLoopIsLimitedAndNeverLeavesADeadInstanceListed(long seed) {
         Random choices = new Random(seed);
         Instance instance = startPassing(RARE);
         for (int round = 0; round < 300; round++) {
             instance.set(false, false);
             advance(1 + choices.nextInt(400));
-            assertThat(instance.status).isEqualTo(CRITICAL);
+            assertThat(instance.isListed()).isFalse();
             instance.set(true, choices.nextBoolean());
             advance(1 + choices.nextInt(400));
+            // A loss right after a success is doubtful.
+            while (instance.isListed() && now < instance.starts().getLast() + 500) {
+                advance(1);
+            }
         }
-        assertWithinLimit(instance.starts(), CheckSchedule.CHECK_BURST, CheckSchedule.CHECK_RATE);
+        assertWithinLimit(instance.starts(), EarlyProbeLimit.CHECK_BURST, EarlyProbeLimit.CHECK_RATE);
 
         instance.set(true, true);
-        advance(3000);
-        assertThat(instance.status).isEqualTo(PASSING);
+        advance(2000);
+        assertThat(instance.isListed()).isTrue();
     }
 
     @Test
@@ -372,16 +434,16 @@ class CheckScheduleTest {
             each.listening = true;
             each.ready = true;
         });
-        advance(1000);
+        advance(2000);
 
         crashing.set(false, false);
         advance(0);
-        assertThat(crashing.status).isEqualTo(CRITICAL);
+        assertThat(crashing.suspect).isTrue();
 
         advance(60_000);
-        assertThat(all.subList(0, 500)).allMatch(each -> each.status.equals(PASSING));
+        assertThat(all.subList(0, 500)).allMatch(Instance::isListed);
         List<Long> starts = all.stream().flatMap(each -> each.starts().stream()).toList();
-        assertWithinLimit(starts, CheckSchedule.SHARED_BURST, CheckSchedule.SHARED_RATE);
+        assertWithinLimit(starts, EarlyProbeLimit.SHARED_BURST, EarlyProbeLimit.SHARED_RATE);
     }
 
     @Test
@@ -394,9 +456,9 @@ class CheckScheduleTest {
         }
         advance(20_000);
 
-        assertThat(all).noneMatch(each -> each.status.equals(PASSING));
+        assertThat(all).noneMatch(Instance::isListed);
         List<Long> starts = all.stream().flatMap(each -> each.starts().stream()).toList();
-        assertWithinLimit(starts, 2 * CheckSchedule.SHARED_BURST, CheckSchedule.SHARED_RATE);
+        assertWithinLimit(starts, 2 * EarlyProbeLimit.SHARED_BURST, EarlyProbeLimit.SHARED_RATE);
     }
 
     /** With the longer latency, every early probe is still running when its regular one is due. */
@@ -412,7 +474,7 @@ class CheckScheduleTest {
         advance(90_000);
 
         int[] perSecond = new int[10];
-        all.forEach(each -> perSecond[(int) (each.starts().getLast() / 1000 % 10)]++);
+        all.forEach(each -> perSecond[(int) (each.starts(true).getLast() / 1000 % 10)]++);
         assertThat(IntStream.of(perSecond)).allMatch(count -> count > 40 && count < 160);
     }
 }

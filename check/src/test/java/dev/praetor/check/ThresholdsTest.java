@@ -23,37 +23,50 @@ class ThresholdsTest {
         return reported;
     }
 
-    @Test
-    void reportsEveryResultWithoutThresholds() {
-        assertThat(reported(new Thresholds(0, 0, 0), "p", "c", "w", "c", "p")).containsExactly("p", "c", "w", "c", "p");
+    private static Thresholds thresholds(int toPass, int toWarn, int toFail, boolean healthy) {
+        String fields = "\"SuccessBeforePassing\":%d,\"FailuresBeforeWarning\":%d,\"FailuresBeforeCritical\":%d";
+        return new Thresholds(
+                Definitions.of(fields.formatted(toPass, toWarn, toFail)).probe(), healthy, true);
     }
 
     @Test
-    void alwaysReportsTheFirstResult() {
-        assertThat(reported(new Thresholds(5, 3, 5), "c")).containsExactly("c");
-        assertThat(reported(new Thresholds(5, 3, 5), "p")).containsExactly("p");
-        assertThat(reported(new Thresholds(5, 3, 5), "w")).containsExactly("w");
+    void aNewCheckNeedsAllItsSuccesses() {
+        assertThat(reported(thresholds(3, 0, 0, false), "p", "w", "p")).containsExactly("-", "-", "p");
+    }
+
+    @Test
+    void reportsEveryResultWithoutThresholds() {
+        assertThat(reported(thresholds(0, 0, 0, true), "p", "c", "w", "c", "p"))
+                .containsExactly("p", "c", "w", "c", "p");
+    }
+
+    @Test
+    void reportsTheFirstResultOfACheckThatWasHealthy() {
+        assertThat(reported(thresholds(5, 3, 5, true), "c")).containsExactly("c");
+        assertThat(reported(thresholds(5, 3, 5, true), "p")).containsExactly("p");
+        assertThat(reported(thresholds(5, 3, 5, true), "w")).containsExactly("w");
     }
 
     @Test
     void failuresWarnBeforeTheyAreCritical() {
-        assertThat(reported(new Thresholds(0, 2, 4), "p", "c", "c", "c", "c", "c"))
+        assertThat(reported(thresholds(0, 2, 4, true), "p", "c", "c", "c", "c", "c"))
                 .containsExactly("p", "-", "w", "w", "c", "c");
     }
 
     @Test
     void skipsWarningWithoutAWarningThreshold() {
-        assertThat(reported(new Thresholds(0, 0, 3), "p", "c", "c", "c")).containsExactly("p", "-", "-", "c");
+        assertThat(reported(thresholds(0, 0, 3, true), "p", "c", "c", "c")).containsExactly("p", "-", "-", "c");
     }
 
     @Test
     void aWarningCountsAsSuccessAndResetsFailures() {
-        assertThat(reported(new Thresholds(0, 0, 2), "p", "c", "w", "c", "c")).containsExactly("p", "-", "w", "-", "c");
+        assertThat(reported(thresholds(0, 0, 2, true), "p", "c", "w", "c", "c"))
+                .containsExactly("p", "-", "w", "-", "c");
     }
 
     @Test
     void successesMustBeConsecutive() {
-        assertThat(reported(new Thresholds(3, 0, 0), "c", "p", "p", "c", "p", "p", "p"))
+        assertThat(reported(thresholds(3, 0, 0, true), "c", "p", "p", "c", "p", "p", "p"))
                 .containsExactly("c", "-", "-", "c", "-", "-", "p");
     }
 }

@@ -347,7 +347,10 @@ public final class LocalComponents implements AutoCloseable {
     /** Stops syncing, so that the catalog gets nothing newer, and returns the results of all checks. */
     List<SavedResult> finalResults() {
         antiEntropy.close();
-        return state.snapshot().checks().values().stream().map(checks::resultOf).toList();
+        return state.snapshot().checks().values().stream()
+                .filter(check -> !check.check().isSuspicion())
+                .map(checks::resultOf)
+                .toList();
     }
 
     @Override

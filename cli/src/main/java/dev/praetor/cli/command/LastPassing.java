@@ -73,7 +73,8 @@ record LastPassing(ConsulClient agent, String datacenter) {
                 get(new Target("/v1/internal/ui/node/", node)).object();
         Set<String> failing = Fields.objects(found.get("Checks")).stream()
                 .filter(check -> Fields.text(check, "Status").equals(HealthCheck.CRITICAL)
-                        && !HealthCheck.isMaintenance(Fields.text(check, "CheckID")))
+                        && !HealthCheck.isMaintenance(Fields.text(check, "CheckID"))
+                        && !Fields.text(check, "CheckID").startsWith(HealthCheck.SUSPICION))
                 .map(check -> Fields.text(check, "ServiceID"))
                 .collect(Collectors.toSet());
         return Fields.objects(found.get("Services")).stream()

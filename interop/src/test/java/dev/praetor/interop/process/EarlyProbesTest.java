@@ -73,38 +73,74 @@ final class EarlyProbesTest {
         }
     }
 
+    private static void awaitListed(TestAgent agent, boolean listed, String... services) {
+        for (String service : services) {
+            await().alias(service)
+                    .until(() -> agent.get("/v1/health/service/" + service + "?passing")
+                                    .body()
+                                    .contains("\"Service\"")
+                            == listed);
+        }
+    }
+
+    private static String metrics(TestAgent agent) {
+        return agent.get("/v1/agent/metrics?format=prometheus").body();
+    }
+
     @Test
-    void statusFollowsAProgramThatStartsCrashesAndRestarts() throws IOException {
+    void aCrashKeepsTrafficAwayAndTakesNothingElse() throws IOException {
         String telemetry = "-hcl=telemetry { prometheus_retention_time = \"1h\", disable_hostname = true }";
         try (TestAgent agent = TestAgent.dev(directory, List.of(telemetry))) {
             register(agent, "web", RARELY);
             register(agent, "graced", RARELY + ", \"Status\": \"passing\"");
             register(agent, "tolerant", RARELY + ", \"FailuresBeforeCritical\": 2");
-            register(agent, "cautious", RARELY + ", \"SuccessBeforePassing\": 2");
-            await().until(() -> agent.get("/v1/agent/metrics?format=prometheus")
-                    .body()
-                    .contains("consul_praetor_checks_watched 4"));
+            register(agent, "warm", RARELY + ", \"SuccessBeforePassing\": 2, \"Status\": \"passing\"");
+            register(agent, "cold", RARELY + ", \"SuccessBeforePassing\": 2");
+            put(agent, "agent/service/register", """
+                {"Name": "proxy", "Check": {"AliasService": "web"}}
+                """);
+            assertThat(agent.post("/v1/query", """
+                {"Name": "any", "Service": {"Service": "web", "IgnoreCheckIDs": ["service:web"]}}
+                """).statusCode()).isEqualTo(200);
+            await().until(() -> metrics(agent).contains("consul_praetor_checks_watched 5"));
             assertThat(check(agent, "graced")).contains("\"Status\":\"passing").doesNotContain("refused");
 
             startProgram();
-            List.of("web", "graced", "tolerant", "cautious")
-                    .forEach(name -> awaitStatus(agent, name, "passing", "200 OK"));
-            put(agent, "session/create", "{\"ServiceChecks\": [{\"ID\": \"service:web\"}]}");
+            List.of("web", "graced", "tolerant", "warm").forEach(name -> awaitStatus(agent, name, "passing", "200 OK"));
+            awaitListed(agent, true, "proxy");
+            put(agent, "session/create", """
+                {"ServiceChecks": [{"ID": "service:web"}, {"ID": "service:proxy"}]}
+                """);
 
             kill();
-            awaitStatus(agent, "web", "critical", "connection refused");
-            awaitStatus(agent, "cautious", "critical", "connection refused");
-            assertThat(check(agent, "tolerant")).contains("\"Status\":\"passing");
-            assertThat(agent.get("/v1/session/list").body()).doesNotContain("service:web");
+            awaitListed(agent, false, "web", "proxy");
+            assertThat(check(agent, "web")).contains("\"_suspect:service:web\"", "connection refused");
+            assertThat(agent.get("/v1/agent/health/service/id/web").statusCode())
+                    .isEqualTo(503);
+            assertThat(agent.get("/v1/praetor/explain/health?service=web").body())
+                    .contains("The check service:web is suspect", "\"Since\"");
+            assertThat(agent.get("/v1/query/any/execute").body()).contains("service:web");
+            assertThat(metrics(agent)).contains("instances{service=\"web\",status=\"passing\"} 1");
+            assertThat(agent.put("/v1/agent/check/deregister/_suspect:service:web", "")
+                            .statusCode())
+                    .isEqualTo(404);
+            awaitListed(agent, true, "tolerant");
+
+            put(agent, "agent/service/register?replace-existing-checks", """
+                {"Name": "web", "Check": {"HTTP": "http://localhost:%d/", %s}}
+                """.formatted(port, RARELY));
+            assertThat(check(agent, "web")).contains("_suspect:");
 
             startProgram();
-            awaitStatus(agent, "web", "passing", "200 OK");
-            assertThat(check(agent, "cautious")).contains("\"Status\":\"critical");
+            awaitListed(agent, true, "web", "proxy", "warm", "graced");
+            assertThat(check(agent, "web")).doesNotContain("_suspect:");
+            assertThat(agent.get("/v1/session/list").body()).contains("service:web");
+            assertThat(check(agent, "cold")).contains("\"Status\":\"critical");
         }
     }
 
     @Test
-    void healthPoliciesSeeEarlyResults() throws IOException {
+    void suspicionCountsTowardTheProtectThresholdButNotTowardFlapDamping() throws IOException {
         try (TestAgent agent = TestAgent.dev(directory)) {
             put(agent, "config", """
                 {"Kind": "service-defaults", "Name": "damped", "Meta": {"praetor-flap-window": "1h"}}
@@ -117,17 +153,58 @@ final class EarlyProbesTest {
 
             for (int crash = 0; crash < 3; crash++) {
                 startProgram();
-                List.of("damped", "protected").forEach(name -> awaitStatus(agent, name, "passing", "200 OK"));
+                awaitListed(agent, true, "damped");
+                await().until(() -> !check(agent, "protected").contains("\"critical\""));
+                // A new check takes a second, after which a crash no longer looks like an effect of the last probe.
+                register(agent, "new" + crash, RARELY);
+                awaitListed(agent, true, "new" + crash);
                 kill();
-                List.of("damped", "protected").forEach(name -> awaitStatus(agent, name, "critical", "refused"));
+                List.of("damped", "protected").forEach(name -> awaitStatus(agent, name, "critical", "_suspect:"));
             }
             assertThat(agent.get("/v1/health/service/protected?passing").body()).contains("service:protected");
 
             startProgram();
-            await().until(() ->
-                    agent.get("/v1/agent/health/service/name/damped").statusCode() == 200);
-            awaitStatus(agent, "protected", "passing", "200 OK");
-            assertThat(check(agent, "damped")).contains("\"Status\":\"critical", "Flapping");
+            awaitListed(agent, true, "damped");
+            assertThat(check(agent, "damped")).doesNotContain("Flapping");
+        }
+    }
+
+    @Test
+    void aRestartOfTheAgentEndsASuspicionAndRemembersAWarmUp() throws IOException {
+        startProgram();
+        try (TestAgent agent = TestAgent.durable(directory)) {
+            register(agent, "web", RARELY);
+            register(agent, "warm", RARELY + ", \"SuccessBeforePassing\": 2, \"Status\": \"passing\"");
+            register(agent, "cold", RARELY + ", \"SuccessBeforePassing\": 2");
+            awaitListed(agent, true, "web");
+            kill();
+            awaitStatus(agent, "web", "critical", "_suspect:");
+            agent.kill();
+        }
+        try (TestAgent agent = TestAgent.durable(directory)) {
+            await().until(() -> check(agent, "web").contains("service:web")
+                    && !check(agent, "web").contains("_suspect:"));
+            startProgram();
+
+            awaitListed(agent, true, "web");
+            awaitStatus(agent, "warm", "passing", "200 OK");
+            assertThat(check(agent, "cold")).contains("\"Status\":\"critical");
+        }
+    }
+
+    @Test
+    void anInstanceCanRegisterInMaintenanceMode() {
+        try (TestAgent agent = TestAgent.dev(directory)) {
+            put(agent, "agent/service/register?maintenance&reason=trial", """
+                {"Name": "web"}
+                """);
+            assertThat(check(agent, "web")).contains("_service_maintenance:web", "trial");
+            assertThat(agent.put("/v1/agent/service/register?maintenance=perhaps", "{\"Name\": \"web\"}")
+                            .body())
+                    .contains("Invalid value for maintenance: \"perhaps\"");
+
+            put(agent, "agent/service/maintenance/web?enable=false", "");
+            awaitListed(agent, true, "web");
         }
     }
 

@@ -12,6 +12,7 @@ import dev.praetor.envoy.input.Instance;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.IndexedCheckServiceNodes;
+import dev.praetor.model.catalog.Suspicions;
 import dev.praetor.model.chain.DiscoveryTarget;
 import dev.praetor.model.connect.ConnectionStep;
 import java.util.ArrayList;
@@ -161,7 +162,9 @@ final class InstanceSteps {
                 .flatMap(List::stream)
                 .filter(check -> !check.isPassing())
                 .min(Comparator.comparing((HealthCheck check) -> !check.isCritical()))
-                .map(check -> "check " + GoQuote.quote(check.name()) + " is " + check.status())
+                .map(check -> check.isSuspicion()
+                        ? "check " + GoQuote.quote(Suspicions.markedBy(check.checkId())) + " is suspect"
+                        : "check " + GoQuote.quote(check.name()) + " is " + check.status())
                 .orElse("weight 0");
     }
 }

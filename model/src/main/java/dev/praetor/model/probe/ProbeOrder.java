@@ -8,7 +8,7 @@ import dev.praetor.model.wire.Key;
  *
  * @param id unique in a session; a check gets a new ID whenever it moves or its definition changes
  * @param definition the check as JSON, which may hold secrets
- * @param status the status from which thresholds count; if empty, the first result takes effect
+ * @param status the status from which thresholds count; empty if the check has had no result
  * @param once whether to probe only once, for a second opinion
  * @param delayed whether the first run waits for one interval
  * @param registered whether the check has just been registered, and so gets early probes; versions before 0.9.0 ignore it

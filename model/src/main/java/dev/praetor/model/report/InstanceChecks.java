@@ -31,8 +31,9 @@ public record InstanceChecks(
 
     /** Combines the checks in the catalog with the {@link ConfigReport#checkDelay} of a report. */
     public static InstanceChecks of(List<HealthCheck> own, @Nullable Duration reported) {
-        List<HealthCheck> checks =
-                own.stream().filter(check -> !check.isMaintenance()).toList();
+        List<HealthCheck> checks = own.stream()
+                .filter(check -> !check.isMaintenance() && !check.isSuspicion())
+                .toList();
         Duration delay = reported == null || checks.isEmpty() ? Duration.ZERO : reported;
         boolean estimated = false;
         for (HealthCheck check : checks) {

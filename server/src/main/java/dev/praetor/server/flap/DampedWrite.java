@@ -40,7 +40,7 @@ final class DampedWrite {
 
     /** Returns the flap window of a check's service, or zero if the check is not damped. */
     static Duration window(StateSnapshot state, HealthCheck check) {
-        ServiceInstance instance = check.serviceId().isEmpty() || check.isMaintenance()
+        ServiceInstance instance = check.serviceId().isEmpty() || check.isMaintenance() || check.isSuspicion()
                 ? null
                 : CatalogReads.service(state, check.node(), check.serviceId());
         return instance == null

@@ -5,9 +5,11 @@ import dev.praetor.check.CheckResult;
 import dev.praetor.check.CheckSchedule;
 import dev.praetor.check.CheckType;
 import dev.praetor.check.CheckTypeBuilder;
+import dev.praetor.check.CheckUpdate;
 import dev.praetor.check.Output;
 import dev.praetor.check.Probe;
 import dev.praetor.check.ProbeBuilder;
+import dev.praetor.check.ProbeReason;
 import dev.praetor.check.StoredChecks;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.OtherRole;
@@ -34,7 +36,6 @@ final class ProbeJob {
 
     final long id;
     final boolean once;
-    final CheckSchedule schedule;
 
     /** The memory of the definition during a run: decoded, and again in the request. */
     final long runBytes;
@@ -42,6 +43,8 @@ final class ProbeJob {
     Timers.Timeout nextRun = () -> {};
 
     private final String definition;
+    private final CheckSchedule schedule;
+    private ProbeReason running = ProbeReason.REGULAR;
     private String reportedStatus = "";
     private boolean reportedInconclusive;
     private boolean reportedOtherRole;
@@ -54,6 +57,20 @@ final class ProbeJob {
         definition = order.definition();
         runBytes = 2 * HeapSize.of(decoded);
         this.schedule = schedule;
+    }
+
+    /** Must not be called during a run. A job has one at a time, so a slow early probe delays the regular one. */
+    long dueNanos() {
+        return schedule.dueNanos().orElseThrow();
+    }
+
+    /** Returns whether to start a run now. If not, {@link #dueNanos} may have moved. */
+    boolean begin(long nowNanos) {
+        ProbeReason reason = schedule.begin(nowNanos);
+        if (reason != null) {
+            running = reason;
+        }
+        return reason != null;
     }
 
     /** Decodes the definition for one run. */
@@ -70,10 +87,12 @@ final class ProbeJob {
     /** Records a result, and returns null if the leader does not need it. */
     @Nullable
     ProbeReport report(CheckResult result, long nowNanos, Duration updateInterval, int outputMaxSize) {
-        String status = schedule.finish(result.status(), nowNanos);
-        if (status == null) {
+        CheckUpdate update = once ? CheckUpdate.of(result) : schedule.finish(running, result, nowNanos);
+        CheckResult shown = update == null ? null : update.shown();
+        if (shown == null) {
             return null;
         }
+        String status = shown.status();
         long elapsed = nowNanos - reportedNanos;
         boolean recheck = !status.equals(HealthCheck.PASSING) && elapsed >= RECHECK_INTERVAL.toNanos();
         boolean otherRole = OtherRole.isReportedBy(result.output());

@@ -11,6 +11,7 @@ import dev.praetor.check.CheckCidrs;
 import dev.praetor.check.CheckResult;
 import dev.praetor.check.CheckSchedule;
 import dev.praetor.check.CheckType;
+import dev.praetor.check.EarlyProbeLimit;
 import dev.praetor.check.Output;
 import dev.praetor.check.StoredChecks;
 import dev.praetor.model.catalog.HealthCheck;
@@ -47,7 +48,7 @@ final class ProbeWorker {
 
     private final Clock clock;
     private final Timers timers;
-    private final CheckSchedule.SharedLimit earlyProbes;
+    private final EarlyProbeLimit earlyProbes;
 
     @GuardedBy("this")
     private final ProbeLanes<ProbeJob> lanes;
@@ -87,7 +88,7 @@ final class ProbeWorker {
     ProbeWorker(Clock clock, Timers timers, RandomGenerator random) {
         this.clock = clock;
         this.timers = timers;
-        this.earlyProbes = new CheckSchedule.SharedLimit(random, clock.nanoTime());
+        this.earlyProbes = new EarlyProbeLimit(random, clock.nanoTime());
         this.runner = new NetworkRunner(timers);
         ProbeLanes<ProbeJob> created = new ProbeLanes<>(clock, this::probe);
         this.lanes = created;
@@ -153,7 +154,7 @@ final class ProbeWorker {
         if (job.once) {
             onDue(job);
         } else {
-            schedule(job, delay);
+            schedule(job, Duration.ofNanos(job.dueNanos() - clock.nanoTime()));
         }
     }
 
@@ -167,7 +168,7 @@ final class ProbeWorker {
     }
 
     private void scheduleNext(ProbeJob job) {
-        long due = job.schedule.dueNanos();
+        long due = job.dueNanos();
         long half = RESOLUTION_NANOS / 2;
         schedule(job, Duration.ofNanos(due - clock.nanoTime() + half - Math.floorMod(due + half, RESOLUTION_NANOS)));
     }
@@ -191,7 +192,7 @@ final class ProbeWorker {
         if (!job.equals(jobs.get(job.id))) {
             return;
         }
-        if (job.schedule.begin(now(job))) {
+        if (job.begin(now(job))) {
             turns.submit(job, job.runBytes);
         } else {
             scheduleNext(job);
@@ -201,7 +202,7 @@ final class ProbeWorker {
     /** Returns the time for a job whose timer has fired, which rounding lets happen just before the job is due. */
     private long now(ProbeJob job) {
         long now = clock.nanoTime();
-        return now + Math.max(0, job.schedule.dueNanos() - now);
+        return now + Math.max(0, job.dueNanos() - now);
     }
 
     private synchronized Runnable probe(ProbeJob job) {

@@ -194,6 +194,7 @@ class ServerProbesTest {
     void aCutOffServerKeepsNeitherNewNorRecoveredChecksCritical() {
         probes.targets = (server, _) -> server == 1 ? DOWN : UP;
         probes.registerMany(30);
+        probes.advance(1);
         assertThat(probes.checks()).extracting(HealthCheck::status).containsOnly("passing");
 
         probes.targets = (_, _) -> DOWN;
@@ -256,7 +257,9 @@ class ServerProbesTest {
     void anElectionDoesNotSkipThresholds() {
         probes.register(
                 "web", new ProbeBuilder().tcp("web").failuresBeforeCritical(10).successBeforePassing(10));
-        probes.advance(1);
+        probes.advance(9);
+        assertThat(probes.check("web").status()).isEqualTo("critical");
+        probes.advance(3);
 
         probes.targets = (_, _) -> DOWN;
         probes.kill(0);
@@ -271,6 +274,7 @@ class ServerProbesTest {
     void writesOutputAloneOncePerUpdateInterval() {
         probes.targets = (_, _) -> CheckResult.passing("run " + probes.calls.size());
         probes.register("web");
+        probes.advance(1);
         Set<String> outputs = new HashSet<>();
         for (int second = 0; second < 50; second++) {
             probes.advance(1);
@@ -296,7 +300,7 @@ class ServerProbesTest {
     void ignoresTheResultOfAReplacedDefinition() {
         probes.latency = target -> target.equals("new") ? Duration.ofSeconds(9) : Duration.ofMillis(50);
         probes.register("web");
-        probes.cluster.timers.advance(Duration.ofMillis(100));
+        probes.cluster.timers.advance(Duration.ofMillis(1100));
         assertThat(probes.calls).hasSize(1);
         assertThat(probes.running).isZero();
 

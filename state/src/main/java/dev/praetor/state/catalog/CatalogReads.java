@@ -119,9 +119,17 @@ public final class CatalogReads {
 
     /** Returns the worst status of an instance's checks and its node's. As in discovery, an unknown status is a warning. */
     public static String health(StateReader state, ServiceInstance instance) {
+        return health(state, instance, true);
+    }
+
+    /** @param suspicions whether a suspect instance counts as critical, or has the status of its other checks */
+    public static String health(StateReader state, ServiceInstance instance, boolean suspicions) {
         String worst = HealthCheck.PASSING;
         for (String owner : List.of("", instance.service().id())) {
             for (HealthCheck check : checks(state, instance.node(), owner)) {
+                if (!suspicions && check.isSuspicion()) {
+                    continue;
+                }
                 if (check.isCritical()) {
                     return HealthCheck.CRITICAL;
                 }

@@ -40,6 +40,11 @@ final class CheckCauses {
         };
     }
 
+    /** Returns the author of a suspicion's start or end. */
+    static Author authorOfSuspicion(HealthCheck mark, Author author) {
+        return author.node().equalsIgnoreCase(mark.node()) ? author.withCause(Author.PROBE.cause()) : author;
+    }
+
     private static boolean differOnlyInResult(HealthCheck before, HealthCheck after) {
         HealthCheck updated =
                 HealthCheckBuilder.from(before).status(after.status()).build();

@@ -151,6 +151,9 @@ public final class Recorder {
         if (edit.before() instanceof HealthCheck old && edit.after() instanceof HealthCheck check) {
             return CheckCauses.authorOf(old, check, command.command(), author);
         }
+        if ((edit.after() == null ? edit.before() : edit.after()) instanceof HealthCheck check && check.isSuspicion()) {
+            return CheckCauses.authorOfSuspicion(check, author);
+        }
         boolean invalidated = edit.before() instanceof DirEntry before
                 && !before.session().isEmpty()
                 && endedSessions().contains(Names.lower(before.session()));

@@ -168,11 +168,12 @@ public record ListReports(
                 instance.service().raftIndex().createIndex());
     }
 
-    /** Prefers a real failure, which maintenance mode must not hide. */
+    /** Prefers a real failure, which neither maintenance mode nor a suspicion must hide. */
     private static String criticalCheck(List<HealthCheck> own) {
         return own.stream()
                 .filter(HealthCheck::isCritical)
-                .min(Comparator.comparing(HealthCheck::isMaintenance))
+                .min(Comparator.comparing((HealthCheck check) -> check.isMaintenance())
+                        .thenComparing(HealthCheck::isSuspicion))
                 .map(HealthCheck::checkId)
                 .orElse("");
     }

@@ -10,12 +10,15 @@ import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.proxy.ProxySettings;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
+import dev.praetor.check.Assessment;
 import dev.praetor.check.CheckKind;
 import dev.praetor.check.CheckLog;
 import dev.praetor.check.CheckSchedule;
 import dev.praetor.check.CheckSettings;
+import dev.praetor.check.CheckUpdate;
 import dev.praetor.check.Dialer;
 import dev.praetor.check.DockerProber;
+import dev.praetor.check.EarlyProbeLimit;
 import dev.praetor.check.NetworkProbers;
 import dev.praetor.check.Probe;
 import dev.praetor.check.Prober;
@@ -25,6 +28,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -49,7 +54,8 @@ public final class CheckFactory {
     private final RandomGenerator random;
     private final Map<String, String> environment = System.getenv();
     private final ProxySettings proxies = ProxySettings.of(environment);
-    private final CheckSchedule.@Nullable SharedLimit earlyProbes;
+    private final @Nullable EarlyProbeLimit earlyProbes;
+    private final AliasTriggers aliases;
     private final PortWatcher tcpPorts;
     private final PortWatcher udpPorts;
 
@@ -81,7 +87,8 @@ public final class CheckFactory {
         this.clock = clock;
         this.executor = executor;
         this.random = random;
-        this.earlyProbes = settings.earlyProbes() ? new CheckSchedule.SharedLimit(random, clock.nanoTime()) : null;
+        this.earlyProbes = settings.earlyProbes() ? new EarlyProbeLimit(random, clock.nanoTime()) : null;
+        this.aliases = new AliasTriggers(state);
         OwnAddresses own = new OwnAddresses(clock);
         this.tcpPorts = new PortWatcher(() -> new SockDiag(SockDiag.Protocol.TCP), own, timers, executor);
         this.udpPorts = new PortWatcher(() -> new SockDiag(SockDiag.Protocol.UDP), own, timers, executor);
@@ -122,7 +129,7 @@ public final class CheckFactory {
 
     private RunningCheck alias(LocalCheck check) {
         if (LocalAlias.isLocalAlias(check)) {
-            return new LocalAlias(check, state, results, executor);
+            return new LocalAlias(check, state, aliases, results, executor);
         }
         return new RemoteAlias(check, router, defaultToken, node.datacenter(), results, clock, timers, random);
     }
@@ -132,18 +139,36 @@ public final class CheckFactory {
         CheckKind kind = CheckKind.running(probe);
         PortWatcher.Watch port = (kind == CheckKind.UDP ? udpPorts : tcpPorts).newWatch();
         NetworkProbers network = new NetworkProbers(timers, new Dialer(settings.tls(), proxies, port, () -> {}));
-        CheckLog checkLog = new CheckLog(check.id());
-        Prober prober = switch (kind) {
+        Function<CheckLog, Prober> probers = checkLog -> switch (kind) {
             case HTTP, GRPC -> new ExposableProber(check, state, type -> network.create(type, maximum, checkLog));
             case SCRIPT -> new ScriptProber(probe, maximum, checkLog);
             case DOCKER -> new DockerProber(probe, maximum, timers, environment, checkLog);
             default -> network.create(check.type(), maximum, checkLog);
         };
-        boolean logsFailures = kind == CheckKind.TCP || kind == CheckKind.UDP;
-        Prober quiet = logsFailures ? network.create(check.type(), maximum, CheckLog.SILENT) : prober;
-        CheckSchedule schedule = CheckSchedule.onAgent(
-                probe, resumed == null ? null : resumed.status(), earlyProbes, random, clock.nanoTime());
-        return new PeriodicCheck(check, schedule, prober, quiet, port, results, timers, clock, executor);
+        String lastStatus = resumed == null ? check.check().status() : resumed.status();
+        Consumer<CheckUpdate> updates = update -> results.report(check, update);
+        return new PeriodicCheck(
+                check.id(),
+                schedule(check, resumed),
+                probers.apply(new CheckLog(check.id())),
+                () -> probers.apply(CheckLog.SILENT).probe(),
+                port,
+                probe.successBeforePassing() > 1
+                        ? updates.andThen(new HealthMemory(check.id(), lastStatus, this::persist))
+                        : updates,
+                timers,
+                clock,
+                executor);
+    }
+
+    private CheckSchedule schedule(LocalCheck check, @Nullable CheckState resumed) {
+        Probe probe = check.type().probe();
+        String status = check.check().status();
+        if (resumed != null && resumed.status().equals(status)) {
+            return CheckSchedule.resumed(probe, status, earlyProbes, random, clock.nanoTime());
+        }
+        Assessment assessment = Assessment.registered(probe, status, resumed != null, check.suspicion());
+        return CheckSchedule.onAgent(probe, assessment, earlyProbes, random, clock.nanoTime());
     }
 
     private void persist(CheckState saved) {

@@ -4,7 +4,9 @@ import dev.praetor.agent.local.LocalCheck;
 import dev.praetor.agent.local.LocalState;
 import dev.praetor.base.time.Clock;
 import dev.praetor.check.CheckResult;
+import dev.praetor.check.CheckUpdate;
 import dev.praetor.model.catalog.HealthCheck;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,28 +31,47 @@ final class CheckResultWriter {
         discardOutput = discard;
     }
 
-    /** Records a result, unless the check has since been deregistered or registered again. */
     void report(LocalCheck origin, CheckResult result) {
-        if (result.status().equals(HealthCheck.CRITICAL)) {
+        report(origin, CheckUpdate.of(result));
+    }
+
+    /** Records an update, unless the check has since been deregistered or registered again. */
+    void report(LocalCheck origin, CheckUpdate update) {
+        CheckResult shown = update.shown();
+        if (shown != null && shown.status().equals(HealthCheck.CRITICAL)) {
             log.atWarn().addKeyValue("check", origin.id()).log("Check is now critical");
-        } else {
+        } else if (shown != null) {
             log.atDebug()
                     .addKeyValue("check", origin.id())
-                    .addKeyValue("status", result.status())
+                    .addKeyValue("status", shown.status())
                     .log("Check status updated");
         }
-        String output = discardOutput ? "" : result.output();
-        state.update(snapshot -> {
+        boolean changed = state.update(snapshot -> {
             LocalCheck current = snapshot.check(origin.id());
             if (current == null || !current.isSameRegistration(origin)) {
                 return snapshot;
             }
-            Long criticalSince = criticalSince(current, result.status());
-            boolean same = current.check().status().equals(result.status())
-                    && current.check().output().equals(output)
-                    && (criticalSince == null) == (current.criticalSinceNanos() == null);
-            return same ? snapshot : snapshot.with(current.with(result.status(), output, criticalSince));
+            LocalCheck next = updated(current, update);
+            boolean same = current.check().status().equals(next.check().status())
+                    && current.check().output().equals(next.check().output())
+                    && Objects.equals(current.criticalSinceNanos(), next.criticalSinceNanos())
+                    && Objects.equals(current.suspicion(), next.suspicion());
+            return same ? snapshot : snapshot.with(next);
         });
+        if (changed && shown == null && update.suspicion() != null) {
+            log.atInfo().addKeyValue("check", origin.id()).log("Check is now suspect");
+        }
+    }
+
+    private LocalCheck updated(LocalCheck current, CheckUpdate update) {
+        CheckResult shown = update.shown();
+        LocalCheck next = shown == null
+                ? current
+                : current.with(
+                        shown.status(),
+                        discardOutput ? "" : shown.output(),
+                        update.early() ? current.criticalSinceNanos() : criticalSince(current, shown.status()));
+        return next.suspect(discardOutput && update.suspicion() != null ? "" : update.suspicion());
     }
 
     /**

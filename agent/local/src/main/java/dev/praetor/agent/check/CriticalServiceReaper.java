@@ -83,7 +83,9 @@ public final class CriticalServiceReaper implements AutoCloseable {
 
     private static boolean isOverdue(LocalCheck check, long nowNanos, Duration minimum) {
         Long since = check.criticalSinceNanos();
+        // After an early pass, the instance has traffic, and the next regular probe decides.
         return since != null
+                && (check.check().isCritical() || check.suspicion() != null)
                 && !check.check().serviceId().isEmpty()
                 && check.type().probe().deregisterCriticalServiceAfter().isPositive()
                 && nowNanos - since > allowed(check, minimum).toNanos();

@@ -5,7 +5,7 @@ import dev.praetor.agent.local.LocalCheck;
 import dev.praetor.agent.local.LocalSnapshot;
 import dev.praetor.agent.local.LocalState;
 import dev.praetor.check.CheckKind;
-import dev.praetor.check.CheckResult;
+import dev.praetor.check.CheckUpdate;
 import dev.praetor.check.Probe;
 import dev.praetor.model.catalog.HealthCheck;
 import java.util.ArrayDeque;
@@ -20,37 +20,38 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An alias check that mirrors other checks on this node. It is reevaluated when the local state changes, and bursts of
+ * An alias check that mirrors other checks on this node. It is reevaluated when one of its inputs changes, and bursts of
  * changes are coalesced. Thread-safe.
  */
 final class LocalAlias implements RunningCheck {
 
     private final LocalCheck check;
     private final LocalState state;
+    private final AliasTriggers triggers;
     private final CheckResultWriter results;
     private final Executor executor;
     private final AtomicBoolean refreshPending = new AtomicBoolean();
 
     @GuardedBy("this")
-    private @Nullable CheckResult lastResult;
+    private @Nullable CheckUpdate lastResult;
 
     private volatile boolean stopped;
-    private volatile LocalState.@Nullable Subscription subscription;
 
-    LocalAlias(LocalCheck check, LocalState state, CheckResultWriter results, Executor executor) {
+    LocalAlias(
+            LocalCheck check, LocalState state, AliasTriggers triggers, CheckResultWriter results, Executor executor) {
         this.check = check;
         this.state = state;
+        this.triggers = triggers;
         this.results = results;
         this.executor = executor;
     }
 
     @Override
     public void start() {
-        subscription = state.listen(change -> changed());
         changed();
     }
 
-    private void changed() {
+    void changed() {
         if (!stopped && refreshPending.compareAndSet(false, true)) {
             executor.execute(this::refresh);
         }
@@ -61,7 +62,14 @@ final class LocalAlias implements RunningCheck {
         refreshPending.set(false);
         // Once the catalog can see this check, it must not reveal a registration that may still be undone.
         LocalSnapshot saved = state.saved();
-        CheckResult result = evaluate(saved.check(check.id()) == null ? state.snapshot() : saved);
+        Set<AliasTriggers.Input> inputs = new HashSet<>(Set.of(new AliasTriggers.Input(false, check.id())));
+        CheckUpdate result = evaluate(saved.check(check.id()) == null ? state.snapshot() : saved, inputs);
+        if (triggers.follow(this, inputs)) {
+            changed();
+        }
+        if (stopped) {
+            triggers.follow(this, Set.of());
+        }
         if (!stopped && !result.equals(lastResult)) {
             lastResult = result;
             results.report(check, result);
@@ -71,18 +79,22 @@ final class LocalAlias implements RunningCheck {
     /**
      * Follows other local aliases to the checks that they mirror. Their own results would not do: two aliases that
      * mirror each other, as any two node checks do, would stay critical and quote each other's output without end.
+     *
+     * @param inputs receives the services and checks that were read
      */
-    private CheckResult evaluate(LocalSnapshot snapshot) {
+    private CheckUpdate evaluate(LocalSnapshot snapshot, Set<AliasTriggers.Input> inputs) {
         Queue<LocalCheck> aliases = new ArrayDeque<>(List.of(check));
-        Set<String> visited = new HashSet<>();
         List<HealthCheck> mirrored = new ArrayList<>();
         while (!aliases.isEmpty()) {
             Probe probe = aliases.remove().type().probe();
             if (!probe.aliasService().isEmpty() && snapshot.service(probe.aliasService()) == null) {
+                inputs.add(new AliasTriggers.Input(true, probe.aliasService()));
                 return AliasRule.missing(probe.aliasService(), probe.aliasNode());
             }
             for (String serviceId : List.of("", probe.aliasService())) {
-                for (LocalCheck each : visited.add(serviceId) ? snapshot.checksOf(serviceId) : List.<LocalCheck>of()) {
+                boolean unread = inputs.add(new AliasTriggers.Input(true, serviceId));
+                for (LocalCheck each : unread ? snapshot.checksOf(serviceId) : List.<LocalCheck>of()) {
+                    inputs.add(new AliasTriggers.Input(false, each.id()));
                     if (isLocalAlias(each)) {
                         aliases.add(each);
                     } else {
@@ -104,9 +116,6 @@ final class LocalAlias implements RunningCheck {
     @Override
     public void stop() {
         stopped = true;
-        LocalState.Subscription open = subscription;
-        if (open != null) {
-            open.close();
-        }
+        triggers.follow(this, Set.of());
     }
 }

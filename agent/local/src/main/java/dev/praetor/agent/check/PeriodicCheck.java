@@ -1,31 +1,34 @@
 package dev.praetor.agent.check;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.praetor.agent.local.LocalCheck;
 import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.check.CheckResult;
 import dev.praetor.check.CheckSchedule;
+import dev.praetor.check.CheckUpdate;
+import dev.praetor.check.ProbeReason;
 import dev.praetor.check.Prober;
 import java.time.Duration;
+import java.util.OptionalLong;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Runs a check's probes when its {@link CheckSchedule} says so. Each probe gets a virtual thread from the executor.
- * Thread-safe; the lock is not held while probing or reporting.
+ * Thread-safe; this object's lock is not held while probing or reporting.
  */
 final class PeriodicCheck implements RunningCheck {
 
     private static final Logger log = LoggerFactory.getLogger("agent");
 
-    private final LocalCheck check;
+    private final String checkId;
     private final Prober prober;
-    private final Prober quietProber;
+    private final Prober earlyProber;
     private final PortWatcher.Watch port;
-    private final CheckResultWriter results;
+    private final Consumer<CheckUpdate> results;
     private final Timers timers;
     private final Clock clock;
     private final Executor executor;
@@ -36,31 +39,30 @@ final class PeriodicCheck implements RunningCheck {
     @GuardedBy("this")
     private Timers.Timeout next = () -> {};
 
-    /** True from the start of a probe until its result has been reported, so that results stay in order. */
-    @GuardedBy("this")
-    private boolean busy;
+    /** Held from the end of a probe until its result has been reported, so that results stay in order. */
+    private final Object reporting = new Object();
 
     @GuardedBy("this")
     private boolean stopped;
 
     /**
-     * @param quietProber the same probe without log lines, for when a failure is expected
+     * @param earlyProber the same probe without log lines, because it often fails. It may overlap with the other
      * @param port sees the addresses that both probers dial
      */
     PeriodicCheck(
-            LocalCheck check,
+            String checkId,
             CheckSchedule schedule,
             Prober prober,
-            Prober quietProber,
+            Prober earlyProber,
             PortWatcher.Watch port,
-            CheckResultWriter results,
+            Consumer<CheckUpdate> results,
             Timers timers,
             Clock clock,
             Executor executor) {
-        this.check = check;
+        this.checkId = checkId;
         this.schedule = schedule;
         this.prober = prober;
-        this.quietProber = quietProber;
+        this.earlyProber = earlyProber;
         this.port = port;
         this.results = results;
         this.timers = timers;
@@ -75,54 +77,49 @@ final class PeriodicCheck implements RunningCheck {
 
     @GuardedBy("this")
     private void setTimer() {
-        if (!stopped && !busy) {
-            next.cancel();
-            next = timers.schedule(Duration.ofNanos(schedule.dueNanos() - clock.nanoTime()), this::onDue);
+        next.cancel();
+        OptionalLong due = schedule.dueNanos();
+        if (!stopped && due.isPresent()) {
+            next = timers.schedule(Duration.ofNanos(due.getAsLong() - clock.nanoTime()), this::onDue);
         }
     }
 
     private void onDue() {
-        Prober chosen;
+        ProbeReason reason;
         synchronized (this) {
-            if (stopped || busy || !schedule.begin(clock.nanoTime())) {
-                setTimer();
-                return;
-            }
-            busy = true;
-            chosen = schedule.expectsFailure() ? quietProber : prober;
+            reason = stopped ? null : schedule.begin(clock.nanoTime());
+            setTimer();
         }
-        executor.execute(() -> Tasks.run("health_check", () -> run(chosen)));
+        if (reason != null) {
+            executor.execute(() -> Tasks.run("health_check", () -> run(reason)));
+        }
     }
 
-    private void run(Prober chosen) {
+    private void run(ProbeReason reason) {
         CheckResult result;
         try {
-            result = result(chosen);
+            result = result(reason == ProbeReason.REGULAR ? prober : earlyProber);
         } catch (InterruptedException shutdown) {
             Thread.currentThread().interrupt();
             return;
         }
-        String status;
         boolean watchPort;
-        synchronized (this) {
-            if (stopped) {
-                return;
-            }
-            status = schedule.finish(result.status(), clock.nanoTime());
-            watchPort = schedule.allowsEarlyProbes();
-        }
-        try {
-            if (status != null) {
-                results.report(check, new CheckResult(status, result.output()));
-            }
-            if (watchPort) {
-                port.afterProbe(this::onListener);
-            }
-        } finally {
+        synchronized (reporting) {
+            CheckUpdate update;
             synchronized (this) {
-                busy = false;
+                if (stopped) {
+                    return;
+                }
+                update = schedule.finish(reason, result, clock.nanoTime());
+                watchPort = schedule.allowsEarlyProbes();
                 setTimer();
             }
+            if (update != null) {
+                results.accept(update);
+            }
+        }
+        if (watchPort) {
+            port.afterProbe(this::onListener);
         }
     }
 
@@ -135,7 +132,7 @@ final class PeriodicCheck implements RunningCheck {
         } catch (RuntimeException | Error cause) {
             log.atError()
                     .setCause(cause)
-                    .addKeyValue("check", check.id())
+                    .addKeyValue("check", checkId)
                     .addKeyValue("error", cause)
                     .log("Check failed to run");
             return CheckResult.critical(cause.getMessage() == null ? cause.toString() : cause.getMessage());

@@ -100,7 +100,10 @@ final class PortWatcher implements AutoCloseable {
         /** Watches the local addresses that the probe dialed, if any. May block. */
         void afterProbe(Observer observer) {
             List<InetSocketAddress> addresses = dialed.getAndSet(null);
-            if (addresses != null) {
+            if (addresses == null) {
+                // An overlapping probe has taken them.
+                resample(this);
+            } else {
                 List<InetSocketAddress> local = addresses.stream()
                         .filter(address -> isLocal.test(address.getAddress()))
                         .toList();
@@ -121,6 +124,13 @@ final class PortWatcher implements AutoCloseable {
     /** Returns the number of checks whose ports are being watched. */
     synchronized int watched() {
         return table == null ? 0 : targets.size();
+    }
+
+    private synchronized void resample(Watch watch) {
+        Target target = targets.get(watch);
+        if (target != null) {
+            probed.put(watch, target);
+        }
     }
 
     private synchronized void update(Watch watch, @Nullable Target target) {

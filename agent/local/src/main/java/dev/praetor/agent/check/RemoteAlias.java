@@ -8,6 +8,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.check.CheckResult;
+import dev.praetor.check.CheckUpdate;
 import dev.praetor.check.Probe;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.NodeServices;
@@ -46,7 +47,7 @@ final class RemoteAlias implements RunningCheck, BlockingQueryLoop.Listener<Remo
     private volatile boolean lastQueryFailed;
 
     /** The alias result and the index of the checks it was computed from. */
-    record IndexedResult(CheckResult result, long index) {}
+    record IndexedResult(CheckUpdate result, long index) {}
 
     RemoteAlias(
             LocalCheck check,
@@ -102,7 +103,7 @@ final class RemoteAlias implements RunningCheck, BlockingQueryLoop.Listener<Remo
                 .filter(found ->
                         found.serviceId().isEmpty() || found.serviceId().equals(service))
                 .toList();
-        CheckResult result = AliasRule.evaluate(checks);
+        CheckUpdate result = AliasRule.evaluate(checks);
         boolean known = service.isEmpty()
                 || checks.stream().anyMatch(found -> found.serviceId().equals(service));
         if (known) {
@@ -125,7 +126,7 @@ final class RemoteAlias implements RunningCheck, BlockingQueryLoop.Listener<Remo
         return services != null && services.containsKey(service);
     }
 
-    private CheckResult missing() {
+    private CheckUpdate missing() {
         Probe probe = check.type().probe();
         return AliasRule.missing(probe.aliasService(), probe.aliasNode());
     }

@@ -18,7 +18,8 @@ public interface CheckRunners {
     void start(LocalCheck check);
 
     /**
-     * Like {@link #start}, for a check that has a result from before the agent started. A probe runs at once.
+     * Like {@link #start}, for a check that has a result from before the agent started. If the check shows that
+     * result, a probe runs at once.
      *
      * @param state the result, and the deadline of a TTL check
      */

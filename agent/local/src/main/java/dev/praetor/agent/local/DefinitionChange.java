@@ -1,5 +1,7 @@
 package dev.praetor.agent.local;
 
+import dev.praetor.model.catalog.HealthCheck;
+import dev.praetor.model.catalog.Suspicions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -11,14 +13,15 @@ record DefinitionChange(LocalSnapshot after, Set<String> services, Set<String> c
 
     /**
      * Compares two states. A check counts only if it was added, removed or registered again, and not if it merely follows
-     * its service's name or tags.
+     * its service's name or tags. The mark of a suspect check is no definition.
      *
      * @param after derived from {@code before}, and not yet published
      */
     static DefinitionChange of(LocalSnapshot before, LocalSnapshot after) {
         LocalChange edited = after.change();
         Set<String> checks = new TreeSet<>(edited.checks());
-        checks.removeIf(id -> isSameRegistration(before.check(id), after.check(id)));
+        checks.removeIf(
+                id -> id.startsWith(HealthCheck.SUSPICION) || isSameRegistration(before.check(id), after.check(id)));
         return new DefinitionChange(after, new TreeSet<>(edited.services()), checks);
     }
 
@@ -26,8 +29,11 @@ record DefinitionChange(LocalSnapshot after, Set<String> services, Set<String> c
         return one != null && other != null && one.isSameRegistration(other);
     }
 
+    /** Includes the checks' marks, which come and go with them. */
     LocalChange ids() {
-        return new LocalChange(services, checks);
+        Set<String> marked = new TreeSet<>(checks);
+        checks.forEach(id -> marked.add(Suspicions.idFor(id)));
+        return new LocalChange(services, marked);
     }
 
     /**

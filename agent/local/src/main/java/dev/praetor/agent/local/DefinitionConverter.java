@@ -6,6 +6,7 @@ import dev.praetor.base.go.GoQuote;
 import dev.praetor.check.CheckDefinition;
 import dev.praetor.check.CheckDefinitionBuilder;
 import dev.praetor.check.CheckType;
+import dev.praetor.model.catalog.HealthCheck;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -36,7 +37,7 @@ record DefinitionConverter(String node, CheckRunners runners, SidecarSettings si
             throw new UnknownServiceException(definition.serviceId());
         }
         CheckType type = definition.type();
-        reject(runners.rejection(type, origin));
+        reject(rejection(definition.effectiveId(), type, origin));
         return new LocalCheck(
                 Conversions.check(node, definition, owner == null ? null : owner.service(), origin),
                 type,
@@ -119,7 +120,7 @@ record DefinitionConverter(String node, CheckRunners runners, SidecarSettings si
 
     private void validateChecks(Set<String> ids, List<CheckDefinition> checks, String errorPrefix) {
         for (CheckDefinition check : checks) {
-            String reason = runners.rejection(check.type(), Origin.CONFIG);
+            String reason = rejection(check.effectiveId(), check.type(), Origin.CONFIG);
             if (!check.serviceId().isEmpty() && !ids.contains(check.serviceId())) {
                 reason = new UnknownServiceException(check.serviceId()).getMessage();
             } else if (check.effectiveId().isEmpty() && check.serviceId().isEmpty()) {
@@ -143,9 +144,16 @@ record DefinitionConverter(String node, CheckRunners runners, SidecarSettings si
             ServiceDefinition definition, String token, Origin origin, ToIntFunction<String> ports) {
         List<Registration> registrations = Registration.of(node, definition, token, origin, sidecars, ports);
         for (Registration registration : registrations) {
-            registration.checks().forEach(check -> reject(runners.rejection(check.type(), origin)));
+            registration.checks().forEach(check -> reject(rejection(check.id(), check.type(), origin)));
         }
         return registrations;
+    }
+
+    private @Nullable String rejection(String checkId, CheckType type, Origin origin) {
+        return checkId.startsWith(HealthCheck.SUSPICION)
+                ? "Check ID " + GoQuote.quote(checkId) + " is reserved; choose one that does not start with "
+                        + HealthCheck.SUSPICION
+                : runners.rejection(type, origin);
     }
 
     private static void reject(@Nullable String reason) {

@@ -1,5 +1,7 @@
 package dev.praetor.agent.local;
 
+import dev.praetor.model.catalog.HealthCheck;
+import dev.praetor.model.catalog.Suspicions;
 import dev.praetor.state.table.HeapSize;
 import java.util.HashSet;
 import java.util.List;
@@ -11,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  * An immutable snapshot of the agent's services and checks, ordered by ID. Unchanged entries keep their identity, and
  * the cost of an update does not depend on the number of entries.
  *
- * <p>A check always has the current name and tags of its service, whichever of the two was added last.
+ * <p>A check always has the current name and tags of its service, whichever of the two was added last. A suspect check
+ * always has its {@linkplain Suspicions mark} beside it, which cannot be added or removed on its own.
  */
 public final class LocalSnapshot {
 
@@ -114,9 +117,19 @@ public final class LocalSnapshot {
     }
 
     public LocalSnapshot with(LocalCheck given) {
-        String service = given.check().serviceId();
-        LocalService owner = service(service);
+        if (given.check().isSuspicion()) {
+            return this;
+        }
+        LocalService owner = service(given.check().serviceId());
         LocalCheck check = owner == null ? given : given.describing(owner.service());
+        LocalCheck mark = check.mark();
+        return mark == null
+                ? put(check).remove(Suspicions.idFor(check.id()))
+                : put(check).put(mark);
+    }
+
+    private LocalSnapshot put(LocalCheck check) {
+        String service = check.check().serviceId();
         IdMap<IdMap<LocalCheck>> others = othersByService(check.id());
         IdMap<LocalCheck> siblings = others.get(service);
         return new LocalSnapshot(
@@ -128,6 +141,10 @@ public final class LocalSnapshot {
     }
 
     public LocalSnapshot withoutCheck(String id) {
+        return id.startsWith(HealthCheck.SUSPICION) ? this : remove(id).remove(Suspicions.idFor(id));
+    }
+
+    private LocalSnapshot remove(String id) {
         return checks.containsKey(id)
                 ? new LocalSnapshot(
                         services,

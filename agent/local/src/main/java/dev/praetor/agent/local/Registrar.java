@@ -78,19 +78,34 @@ public final class Registrar {
      * @param replaceExistingChecks whether to remove the service's checks that are not in the definition
      * @throws DefinitionRejectedException if this agent cannot run one of the checks or has no room or sidecar port
      */
-    public synchronized Reply<Done> registerService(
+    public Reply<Done> registerService(
             ServiceDefinition definition, String token, Origin origin, boolean replaceExistingChecks) {
+        return registerService(definition, token, origin, replaceExistingChecks, null);
+    }
+
+    /** @param drainReason unless null, the same change enables maintenance mode, so that the instance never gets traffic */
+    public synchronized Reply<Done> registerService(
+            ServiceDefinition definition,
+            String token,
+            Origin origin,
+            boolean replaceExistingChecks,
+            @Nullable String drainReason) {
         List<Registration> registrations = converter.service(state.snapshot(), definition, token, origin);
         if (origin == Origin.API) {
             LocalQuota.PROCESS.requireRoom(state.snapshot(), registrations);
         }
-        return register(snapshot -> {
+        HealthCheck drain = drainReason == null
+                ? null
+                : MaintenanceChecks.ofService(
+                        node.name(), registrations.getFirst().service().service(), drainReason);
+        Reply<Done> registered = register(snapshot -> {
             LocalSnapshot next = snapshot;
             for (Registration registration : registrations) {
                 next = registration.addTo(next, replaceExistingChecks);
             }
-            return next;
+            return drain == null ? next : next.with(new LocalCheck(drain, CheckTypeCodec.ZERO, token, origin, null));
         });
+        return drain == null ? registered : registered.then(_ -> push.pushCheck(drain.checkId()));
     }
 
     /**
@@ -136,7 +151,8 @@ public final class Registrar {
 
     /** Removes a check; {@code null} when there is none with that ID. */
     public synchronized @Nullable Reply<Done> deregisterCheck(String id) {
-        return state.snapshot().check(id) == null ? null : deregister(snapshot -> snapshot.withoutCheck(id));
+        LocalCheck check = state.snapshot().check(id);
+        return check == null || check.check().isSuspicion() ? null : deregister(snapshot -> snapshot.withoutCheck(id));
     }
 
     /** Updates a TTL check. Returns {@code null} if there is no such TTL check. */
@@ -250,7 +266,7 @@ public final class Registrar {
             if (check.isMaintenance() || restoration.isPlaceholder(check)) {
                 continue;
             }
-            CheckState resumed = restoration.stateOf(check);
+            CheckState resumed = restoration.lastResultOf(check);
             if (resumed == null) {
                 runners.start(check);
             } else {

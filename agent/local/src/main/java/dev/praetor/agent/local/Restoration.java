@@ -26,7 +26,7 @@ final class Restoration {
     private final SidecarSettings sidecars;
     private final long wallSeconds;
     private final Map<String, SavedResult> saved = new HashMap<>();
-    private final Map<String, CheckState> valid = new HashMap<>();
+    private final Map<String, CheckState> states = new HashMap<>();
 
     private final List<StoreChange> outdated = new ArrayList<>();
     private final Set<String> placeholders = new HashSet<>();
@@ -42,11 +42,7 @@ final class Restoration {
         results.forEach(result -> saved.put(result.checkId(), result));
         this.sidecars = sidecars;
         this.stored = stored;
-        for (CheckState state : stored.states()) {
-            if (state.expires() > wallSeconds) {
-                valid.put(state.checkId(), state);
-            }
-        }
+        stored.states().forEach(state -> states.put(state.checkId(), state));
     }
 
     /** Returns the persisted services. */
@@ -110,11 +106,32 @@ final class Restoration {
         return check.with(state.status(), state.output(), null);
     }
 
-    /** Returns the result that a check resumes from, or null if it has none. */
-    @Nullable
-    CheckState stateOf(LocalCheck check) {
+    /** Returns the result that a check shows after the start, or null if it has none. */
+    private @Nullable CheckState stateOf(LocalCheck check) {
         CheckState state = savedState(check);
-        return state == null && check.kind() == CheckKind.TTL ? valid.get(check.id()) : state;
+        if (state != null || check.kind() != CheckKind.TTL) {
+            return state;
+        }
+        CheckState update = states.get(check.id());
+        return update != null && update.expires() > wallSeconds ? update : null;
+    }
+
+    /**
+     * Like {@link #stateOf}, but also returns the earlier status of a probe that starts critical although it was healthy. Consul
+     * stores no such status, so a persisted check without one counts as healthy.
+     */
+    @Nullable
+    CheckState lastResultOf(LocalCheck check) {
+        CheckState state = stateOf(check);
+        if (state != null
+                || check.type().probe().successBeforePassing() <= 1
+                || !check.kind().isProbe()) {
+            return state;
+        }
+        CheckState last = states.get(check.id());
+        boolean healthy =
+                last == null ? check.origin() == Origin.API : !last.status().equals(HealthCheck.CRITICAL);
+        return healthy && check.check().isCritical() ? new CheckState(check.id(), "", HealthCheck.PASSING, 0) : null;
     }
 
     /**

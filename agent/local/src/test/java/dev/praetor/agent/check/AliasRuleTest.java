@@ -3,8 +3,10 @@ package dev.praetor.agent.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.check.CheckResult;
+import dev.praetor.check.CheckUpdate;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.HealthCheckBuilder;
+import dev.praetor.model.catalog.Suspicions;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -22,7 +24,7 @@ class AliasRuleTest {
     }
 
     private static CheckResult evaluate(HealthCheck... checks) {
-        return AliasRule.evaluate(List.of(checks));
+        return AliasRule.evaluate(List.of(checks)).shown();
     }
 
     @Test
@@ -30,6 +32,18 @@ class AliasRuleTest {
         assertThat(evaluate()).isEqualTo(CheckResult.passing("No checks found."));
         assertThat(evaluate(check("one", "web", "passing"), check("node", "", "passing")))
                 .isEqualTo(CheckResult.passing("All checks passing."));
+    }
+
+    @Test
+    void aSuspectCheckMakesItsAliasSuspectUnlessItIsAnAliasItself() {
+        HealthCheck probe = check("one", "web", "passing");
+        HealthCheck alias = HealthCheckBuilder.from(probe).type("alias").build();
+        CheckResult passing = CheckResult.passing("All checks passing.");
+
+        assertThat(AliasRule.evaluate(List.of(Suspicions.of(probe, "closed"), probe)))
+                .isEqualTo(new CheckUpdate(passing, false, "Aliased check \"name of one\" is suspect: closed"));
+        assertThat(AliasRule.evaluate(List.of(Suspicions.of(alias, "closed"), alias)))
+                .isEqualTo(CheckUpdate.of(passing));
     }
 
     @Test

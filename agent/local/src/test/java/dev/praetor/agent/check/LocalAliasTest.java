@@ -22,6 +22,8 @@ class LocalAliasTest {
     private final LocalState state = new LocalState();
     private final Queue<Runnable> tasks = new ArrayDeque<>();
 
+    private final AliasTriggers triggers = new AliasTriggers(state);
+
     LocalAliasTest() {
         for (String id : List.of("a", "b", "c")) {
             LocalService service =
@@ -44,7 +46,8 @@ class LocalAliasTest {
 
     private void alias(String id, String service, String target) {
         LocalCheck check = add(id, service, "\"AliasService\":\"" + target + "\"");
-        new LocalAlias(check, state, new CheckResultWriter(state, new ManualClock(), false), tasks::add).start();
+        new LocalAlias(check, state, triggers, new CheckResultWriter(state, new ManualClock(), false), tasks::add)
+                .start();
     }
 
     private void report(String id, String status) {
@@ -62,6 +65,38 @@ class LocalAliasTest {
                 .map(check -> check.status() + " " + check.output())
                 .distinct()
                 .toList();
+    }
+
+    @Test
+    void aChangeWakesOnlyTheAliasesThatReadIt() {
+        add("of-a", "a", "\"TTL\":\"1h\"");
+        add("of-b", "b", "\"TTL\":\"1h\"");
+        alias("mirror-a", "c", "a");
+        alias("mirror-b", "c", "b");
+        results("mirror-a");
+
+        report("of-a", "passing");
+        assertThat(tasks).hasSize(1);
+        assertThat(results("mirror-a").getFirst()).startsWith("passing");
+
+        state.update(snapshot -> snapshot.withoutCheck("of-b"));
+        assertThat(tasks).hasSize(1);
+        assertThat(results("mirror-b").getFirst()).startsWith("passing");
+    }
+
+    @Test
+    void aliasesThatMirrorEachOtherAreSuspectOnlyAsLongAsTheirCause() {
+        add("of-a", "a", "\"TTL\":\"1h\"");
+        report("of-a", "passing");
+        alias("one", "", "a");
+        alias("two", "", "b");
+
+        for (String reason : new String[] {"closed", null}) {
+            state.update(snapshot -> snapshot.with(snapshot.check("of-a").suspect(reason)));
+            assertThat(results("one", "two")).singleElement().asString().startsWith("passing");
+            assertThat(state.snapshot().checks().keySet().stream().filter(id -> id.startsWith("_suspect:")))
+                    .hasSize(reason == null ? 0 : 3);
+        }
     }
 
     @Test

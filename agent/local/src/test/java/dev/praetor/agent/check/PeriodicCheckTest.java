@@ -7,8 +7,10 @@ import dev.praetor.agent.local.LocalCheck;
 import dev.praetor.agent.local.LocalState;
 import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.ManualTimers;
+import dev.praetor.check.Assessment;
 import dev.praetor.check.CheckResult;
 import dev.praetor.check.CheckSchedule;
+import dev.praetor.check.EarlyProbeLimit;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -33,7 +35,7 @@ class PeriodicCheckTest {
     private final PeriodicCheck running = running(null);
 
     /** Returns the check, whose first regular probe comes after three seconds. */
-    private PeriodicCheck running(CheckSchedule.@Nullable SharedLimit earlyProbes) {
+    private PeriodicCheck running(@Nullable EarlyProbeLimit earlyProbes) {
         RandomGenerator threeSeconds = new RandomGenerator() {
             @Override
             public long nextLong() {
@@ -48,12 +50,17 @@ class PeriodicCheckTest {
         PortWatcher ports =
                 new PortWatcher(() -> new SockDiag(SockDiag.Protocol.TCP), _ -> false, timers, Runnable::run);
         return new PeriodicCheck(
-                check,
-                CheckSchedule.onAgent(check.type().probe(), null, earlyProbes, threeSeconds, clock.nanoTime()),
+                check.id(),
+                CheckSchedule.onAgent(
+                        check.type().probe(),
+                        Assessment.registered(check.type().probe(), "critical", false, null),
+                        earlyProbes,
+                        threeSeconds,
+                        clock.nanoTime()),
                 this::check,
                 () -> CheckResult.critical("early"),
                 ports.newWatch(),
-                new CheckResultWriter(state, clock, false),
+                update -> new CheckResultWriter(state, clock, false).report(check, update),
                 timers,
                 clock,
                 Runnable::run);
@@ -126,7 +133,7 @@ class PeriodicCheckTest {
     @Test
     void earlyFailuresDoNotStartTheDeregistrationTimeout() {
         results.add(CheckResult.critical("regular"));
-        running(new CheckSchedule.SharedLimit(new Random(1), clock.nanoTime())).start();
+        running(new EarlyProbeLimit(new Random(1), clock.nanoTime())).start();
 
         timers.advance(Duration.ofMillis(2999));
         assertThat(statusAndOutput()).doesNotContain("early");

@@ -26,7 +26,8 @@ import java.util.SequencedMap;
 import java.util.stream.Stream;
 
 /**
- * Counts each service's instances by health, and those that reject their configuration. Not thread-safe.
+ * Counts each service's instances by health, and those that reject their configuration. A suspicion does not count,
+ * because it must fire no alert. Not thread-safe.
  *
  * <p>A service is counted again only if its health index has changed, so a large, quiet catalog costs one lookup per
  * service. A service that loses its last instance stays in the result for a while, with zeros, because an alert cannot
@@ -142,7 +143,7 @@ final class ServiceCensus {
         while (instances.next()) {
             // The index ignores case, but ACLs do not.
             if (instances.value().service().service().equals(name)) {
-                switch (CatalogReads.health(state, instances.value())) {
+                switch (CatalogReads.health(state, instances.value(), false)) {
                     case HealthCheck.PASSING -> passing++;
                     case HealthCheck.WARNING -> warning++;
                     default -> critical++;

@@ -2,6 +2,7 @@ package dev.praetor.cli.command.kv;
 
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.model.catalog.HealthCheck;
+import dev.praetor.model.catalog.Suspicions;
 import dev.praetor.model.report.ConfigReport;
 import dev.praetor.model.report.InstanceChecks;
 import dev.praetor.model.report.InstanceDrain;
@@ -94,6 +95,11 @@ record Follower(Id id, List<InstanceReport> reports) {
         return !check.isEmpty() && !HealthCheck.isMaintenance(check);
     }
 
+    /** Returns whether one of the instance's own checks is suspect, and none is critical. */
+    boolean isSuspect() {
+        return reports.getFirst().criticalCheck().startsWith(HealthCheck.SUSPICION);
+    }
+
     boolean isPassing() {
         return reports.getFirst().health().equals(HealthCheck.PASSING);
     }
@@ -136,7 +142,7 @@ record Follower(Id id, List<InstanceReport> reports) {
 
     /** Returns the ID of one of the instance's own checks that has become worse, or an empty string. */
     String worseCheck(Follower earlier) {
-        return isCritical() ? reports.getFirst().criticalCheck() : newWarning(earlier);
+        return isCritical() ? Suspicions.markedBy(reports.getFirst().criticalCheck()) : newWarning(earlier);
     }
 
     /** Names the check but omits its output, which may quote a secret. */

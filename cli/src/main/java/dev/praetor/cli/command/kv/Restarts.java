@@ -13,12 +13,12 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Finds the instances whose checks may be failing only because they restart to load a change. An agent notices even a quick
- * restart, because the program's port loses its listener.
+ * Finds the instances whose checks may be failing only because they restart to load a change. Even a quick restart makes
+ * an instance suspect, because the program's port loses its listener. A suspect instance is not healthy, but has not failed.
  *
  * <p>Such a failure begins before the instance's report. It may reach the catalog just after the report, because a command
- * like {@code systemctl restart} returns before the program listens again. It must end once the checks have had time to run
- * again. An instance that has recovered and reported has no further excuse, so a crash loop fails at its second crash.
+ * like {@code systemctl restart} returns before the program listens again. A suspicion may begin at any time.
+ * Either must end once the checks have had time to run again. An instance that has recovered and reported has no further excuse, so a crash loop fails at its second crash.
  *
  * <p>An instance may also be <em>away</em> for a while: drained, or without a report because its follower restarts or a snapshot
  * was restored. Nobody has watched its checks meanwhile. If it returns critical, it has one observation to recover.
@@ -97,13 +97,14 @@ final class Restarts {
     /** Returns the time from which a failure counts. */
     private Duration deadline(Follower follower, Duration failed) {
         Duration reported = reportedAt.get(follower.id());
-        if (reported != null && failed.compareTo(reported.plus(RolloutLimits.SYNC)) > 0) {
+        boolean late = reported != null && failed.compareTo(reported.plus(RolloutLimits.SYNC)) > 0;
+        if (late && !follower.isSuspect()) {
             return failed;
         }
         // The report is due early, so that a crash does not last for all of -wait.
         Duration end = reported == null
                 ? Collections.min(List.of(limits.reports(), failed.plus(limits.observation(List.of(follower)))))
-                : reported.plus(limits.timeForChecks(follower));
+                : (late ? failed : reported).plus(limits.timeForChecks(follower));
         return limits.hasCanaries() ? end : Collections.min(List.of(end, failed.plus(UNTRIED_RESTART)));
     }
 

@@ -1,6 +1,7 @@
 package dev.praetor.cli.command.status;
 
 import dev.praetor.model.catalog.HealthCheck;
+import dev.praetor.model.catalog.Suspicions;
 import dev.praetor.model.maintenance.MaintenanceChecks;
 import dev.praetor.model.verdict.FailingCheck;
 import dev.praetor.model.verdict.HealthState;
@@ -19,6 +20,10 @@ final class Causes {
             return "The agent is unreachable";
         }
         String output = check.output().strip();
+        if (check.id().startsWith(HealthCheck.SUSPICION)) {
+            return "Suspect" + (output.isEmpty() ? "" : ": " + ReportText.shorten(output, maxLength)) + " (check "
+                    + Suspicions.markedBy(check.id()) + ")";
+        }
         return (output.isEmpty() ? "No output" : ReportText.shorten(output, maxLength)) + " (check " + check.id() + ")";
     }
 }

@@ -102,8 +102,8 @@ record CatalogMaintenanceSet(ServerContext context, MaintenanceOrders orders)
             }
             if (!change.serviceId().isEmpty()
                     && CatalogReads.checks(state, change.node(), id).stream()
-                            .noneMatch(
-                                    check -> check.isCritical() || check.type().equals("alias"))) {
+                            .noneMatch(check -> (check.isCritical() && !check.isSuspicion())
+                                    || check.type().equals("alias"))) {
                 return MaintenanceMessages.SIDECAR_NOT_DRAINED;
             }
         }

@@ -6,6 +6,7 @@ import dev.praetor.base.text.ShellWord;
 import dev.praetor.model.agentless.Agentless;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.ServicePolicy;
+import dev.praetor.model.catalog.Suspicions;
 import java.net.URLEncoder;
 
 /** Describes how to make a check pass again, for service operators. Pure. */
@@ -65,6 +66,10 @@ final class CheckRemedies {
             case "grpc" -> "The gRPC health service must report SERVING" + intervalSuffix(check);
             case "script", "docker" -> "The check command must exit with code 0" + intervalSuffix(check);
             case "os_service" -> "The operating system service must be running" + intervalSuffix(check);
+            case Suspicions.TYPE ->
+                "The check " + Suspicions.markedBy(check.checkId())
+                        + " is suspect, so the instance gets no new traffic. It"
+                        + " returns with the first successful probe, and fails only if its next regular probe does.";
             case "alias" -> "This check mirrors another service or node. Its output names the failing check.";
             case "session" -> "Create a session with the name that this check tracks.";
             default ->

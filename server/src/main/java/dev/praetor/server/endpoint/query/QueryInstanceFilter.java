@@ -4,6 +4,7 @@ import static dev.praetor.base.Lists.orEmpty;
 
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.HealthCheck;
+import dev.praetor.model.catalog.Suspicions;
 import dev.praetor.model.query.ServiceQuery;
 import dev.praetor.server.endpoint.Filters;
 import dev.praetor.server.watch.ViewRule;
@@ -66,7 +67,7 @@ record QueryInstanceFilter(
     private boolean isHealthy(@Nullable List<HealthCheck> checks) {
         return checks == null
                 || checks.stream()
-                        .filter(check -> !ignoredChecks.contains(check.checkId()))
+                        .filter(check -> !ignoredChecks.contains(Suspicions.markedBy(check.checkId())))
                         .noneMatch(check -> check.isCritical() || onlyPassing && !check.isPassing());
     }
 }

@@ -36,7 +36,7 @@ public final class AgentRoutes {
                 .returns(AgentService.class)
                 .handler(AclGuard.delegating(new ServiceRead(api)));
         routes.put("/v1/agent/service/register", "Register a local service")
-                .query("replace-existing-checks")
+                .query("replace-existing-checks maintenance reason=TEXT")
                 .body(ServiceDefinition.class)
                 .handler(AclGuard.delegating(new ServiceRegister(api)));
         routes.put("/v1/agent/service/deregister/{id}", "Deregister a local service")

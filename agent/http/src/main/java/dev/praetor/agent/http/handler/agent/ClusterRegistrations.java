@@ -32,12 +32,14 @@ final class ClusterRegistrations {
     /**
      * @param caller the source of the request; null for a Unix socket
      * @param serverAddress the address that this server advertises
+     * @param drainReason null unless the instance starts in maintenance mode
      */
     static ClusterRegistration ofService(
             ServiceDefinition definition,
             @Nullable InetAddress caller,
             String serverAddress,
             boolean replaceChecks,
+            @Nullable String drainReason,
             WriteRequest token) {
         if (!definition.kind().isEmpty()) {
             throw new HttpError(400, Agentless.kindError(definition.kind()));
@@ -60,6 +62,9 @@ final class ClusterRegistrations {
         for (CheckType type : types) {
             HealthCheck row = Conversions.serviceCheck(Agentless.NODE, service, type, checks.size() + 1, types.size());
             checks.add(owned(row, type));
+        }
+        if (drainReason != null) {
+            checks.add(drain(service.id(), drainReason));
         }
         return new ClusterRegistration("", service.id(), service, checks, replaceChecks, token);
     }
@@ -107,9 +112,13 @@ final class ClusterRegistrations {
     }
 
     static ClusterRegistration ofMaintenance(String serviceId, String reason, WriteRequest token) {
+        return new ClusterRegistration("", serviceId, null, List.of(drain(serviceId, reason)), false, token);
+    }
+
+    private static OwnedCheck drain(String serviceId, String reason) {
         HealthCheck row = MaintenanceChecks.ofService(
                 Agentless.NODE, new NodeServiceBuilder().id(serviceId).build(), reason);
-        return new ClusterRegistration("", serviceId, null, List.of(new OwnedCheck(row, "")), false, token);
+        return new OwnedCheck(row, "");
     }
 
     /** The leader fills in the service's ID, name and tags. */

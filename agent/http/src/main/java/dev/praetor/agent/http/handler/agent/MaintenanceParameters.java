@@ -2,6 +2,7 @@ package dev.praetor.agent.http.handler.agent;
 
 import dev.praetor.agent.http.HttpError;
 import dev.praetor.agent.http.Request;
+import org.jspecify.annotations.Nullable;
 
 /** The parameters of maintenance mode. */
 record MaintenanceParameters(boolean enable, String reason) {
@@ -14,15 +15,24 @@ record MaintenanceParameters(boolean enable, String reason) {
         if (enable == null) {
             throw new HttpError(400, "Missing value for enable");
         }
-        return new MaintenanceParameters(bool(enable), request.parameters().text("reason"));
+        return new MaintenanceParameters(
+                bool("enable", enable), request.parameters().text("reason"));
+    }
+
+    /** Returns the reason for which a registration enables maintenance mode, or null if it does not. */
+    static @Nullable String reasonOfRegistration(Request request) {
+        String value = request.parameters().first("maintenance");
+        return value != null && (value.isEmpty() || bool("maintenance", value))
+                ? request.parameters().text("reason")
+                : null;
     }
 
     /** Parses a boolean like Go's {@code strconv.ParseBool}. */
-    private static boolean bool(String value) {
+    private static boolean bool(String name, String value) {
         return switch (value) {
             case "1", "t", "T", "true", "TRUE", "True" -> true;
             case "0", "f", "F", "false", "FALSE", "False" -> false;
-            default -> throw new HttpError(400, "Invalid value for enable: \"" + value + "\"");
+            default -> throw new HttpError(400, "Invalid value for " + name + ": \"" + value + "\"");
         };
     }
 }

@@ -38,6 +38,7 @@ public record ServiceRegister(LocalApi api) implements Handler {
                             request.remoteAddress().getAddress(),
                             api.node().address(),
                             replacesChecks(request),
+                            MaintenanceParameters.reasonOfRegistration(request),
                             token);
                 },
                 permissions -> registerLocally(request, definition, permissions));
@@ -67,7 +68,12 @@ public record ServiceRegister(LocalApi api) implements Handler {
         ServiceRules.rejections(api.node().name(), definition).forEach(each -> rejectIfViolated(each.reason()));
         try {
             return LocalApi.emptyAfter(api.registrar()
-                    .registerService(definition, api.tokenToStore(request), Origin.API, replacesChecks(request)));
+                    .registerService(
+                            definition,
+                            api.tokenToStore(request),
+                            Origin.API,
+                            replacesChecks(request),
+                            MaintenanceParameters.reasonOfRegistration(request)));
         } catch (DefinitionRejectedException cause) {
             throw new HttpError(500, String.valueOf(cause.getMessage()));
         }

@@ -21,6 +21,7 @@ class ClusterRegistrationsTest {
                                 GoAddress.parse(caller),
                                 server,
                                 false,
+                                null,
                                 new WriteRequest(""))
                         .service())
                 .address();
