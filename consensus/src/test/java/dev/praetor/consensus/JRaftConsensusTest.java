@@ -58,6 +58,9 @@ class JRaftConsensusTest extends DurableContract {
             List<TestCluster.TestNode> nodes = startAll(cluster);
             TestCluster.TestNode leader = awaitLeader(nodes);
             Commands.awaitApplied(leader.consensus().apply(Commands.set("a", "1"), Consensus.ANY_TERM));
+            // A member without a leader votes for anyone.
+            await().until(() -> nodes.stream()
+                    .noneMatch(node -> node.consensus().leadership().leaderId().isEmpty()));
             cluster.transport.serve("x", new ClusterIdentity("", _ -> {}), (_, _, _, _) -> {});
             long term = leader.consensus().leadership().term() + 1_000;
             for (TestCluster.TestNode node : nodes) {

@@ -3,6 +3,7 @@ package dev.praetor.consensus.jraft;
 import com.alipay.sofa.jraft.NodeManager;
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.core.ElectionTimeout;
+import com.alipay.sofa.jraft.core.InitialCommit;
 import com.alipay.sofa.jraft.core.LeaderLease;
 import com.alipay.sofa.jraft.core.LogCache;
 import com.alipay.sofa.jraft.core.NodeImpl;
@@ -223,6 +224,7 @@ public final class JRaftConsensus implements Consensus {
                             : cause,
                     null);
         }
+        InitialCommit.correct(node, machine.snapshotIndex());
         ReadIndexService.stop(node);
         recovery = new JRaftRecovery(
                 this,

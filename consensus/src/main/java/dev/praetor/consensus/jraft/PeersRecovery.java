@@ -4,6 +4,7 @@ import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.core.Terms;
+import com.alipay.sofa.jraft.core.Voters;
 import dev.praetor.consensus.ConsensusStartException;
 import dev.praetor.consensus.Member;
 import dev.praetor.consensus.jraft.repair.RaftFiles;
@@ -150,7 +151,7 @@ final class PeersRecovery {
                     EngineOptions.voters(unfinished.peers().voters());
             unfinished.peers().nonVoters().forEach(id -> configuration.addLearner(Peers.nonVoter(id)));
             Terms.raise(node, unfinished.term());
-            Status status = node.resetPeers(configuration);
+            Status status = Voters.replace(node, configuration);
             if (!status.isOk()) {
                 throw new IOException("cannot replace the Raft configuration: " + status.getErrorMsg());
             }

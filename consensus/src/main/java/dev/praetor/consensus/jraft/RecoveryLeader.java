@@ -2,6 +2,7 @@ package dev.praetor.consensus.jraft;
 
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.core.NodeImpl;
+import com.alipay.sofa.jraft.core.Voters;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.CommandCodec;
@@ -40,7 +41,7 @@ record RecoveryLeader(
 
     /** Replaces the configuration in memory. The member writes it to the log when it becomes the leader. */
     void resetPeers() {
-        Status status = node.resetPeers(EngineOptions.voters(List.of(self)));
+        Status status = Voters.replace(node, EngineOptions.voters(List.of(self)));
         if (!status.isOk()) {
             LOG.warn("cannot become the only voter yet: {}", status.getErrorMsg());
         }

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alipay.sofa.jraft.core.BatchAppender;
 import com.alipay.sofa.jraft.core.ElectionTimeout;
+import com.alipay.sofa.jraft.core.InitialCommit;
 import com.alipay.sofa.jraft.core.LeaderLease;
 import com.alipay.sofa.jraft.core.LogCache;
 import com.alipay.sofa.jraft.core.ReadIndexService;
 import com.alipay.sofa.jraft.core.UnlockedNode;
 import com.alipay.sofa.jraft.util.CrcUtil;
 import com.alipay.sofa.jraft.util.SignalHelper;
+import com.alipay.sofa.jraft.util.ThreadHelper;
 import java.io.IOException;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
@@ -60,6 +62,7 @@ class PatchesTest {
             classes = {
                 BatchAppender.class,
                 ElectionTimeout.class,
+                InitialCommit.class,
                 LeaderLease.class,
                 LogCache.class,
                 ReadIndexService.class,
@@ -71,7 +74,7 @@ class PatchesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(classes = {CrcUtil.class, SignalHelper.class})
+    @ValueSource(classes = {CrcUtil.class, SignalHelper.class, ThreadHelper.class})
     void replacementsComeFirstAndHaveEveryPublicMethod(Class<?> replacement) throws Exception {
         List<String> required = original("util/" + replacement.getSimpleName()).methods().stream()
                 .filter(method -> method.flags().has(AccessFlag.PUBLIC))

@@ -1,12 +1,14 @@
 package dev.praetor.consensus.jraft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.alipay.sofa.jraft.entity.RaftOutter;
 import com.alipay.sofa.jraft.rpc.RpcRequests;
 import com.alipay.sofa.jraft.util.RpcFactoryHelper;
 import com.alipay.sofa.jraft.util.SignalHelper;
+import com.alipay.sofa.jraft.util.ThreadHelper;
 import com.google.protobuf.CodedInputStream;
 import dev.praetor.consensus.jraft.rpc.TransportFactory;
 import java.util.List;
@@ -47,6 +49,12 @@ class ClassPathTest {
                 .flatExtracting(message -> List.of(message.getDeclaredConstructors()))
                 .noneMatch(
                         constructor -> List.of(constructor.getParameterTypes()).contains(CodedInputStream.class));
+    }
+
+    /** A stopping leader calls this if a replicator is still busy. */
+    @Test
+    void jraftCanWaitWithoutAsm() {
+        assertThatCode(ThreadHelper::onSpinWait).doesNotThrowAnyException();
     }
 
     @Test

@@ -21,6 +21,7 @@ import dev.praetor.consensus.jraft.rpc.InProcessTransport;
 import dev.praetor.consensus.jraft.rpc.Peers;
 import dev.praetor.consensus.jraft.rpc.RaftMessage;
 import dev.praetor.consensus.jraft.rpc.RaftTransport;
+import dev.praetor.consensus.jraft.storage.Position;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.kv.ListEntries;
 import dev.praetor.state.machine.StateMachine;
@@ -76,6 +77,19 @@ final class DurableCluster implements AutoCloseable {
 
     /** Sees each append request before the network decides whether to drop it. */
     volatile Consumer<AppendEntriesRequest> onAppend = _ -> {};
+
+    /** Carries the requests that the network does not drop. */
+    volatile Carrier carrier = transport::send;
+
+    interface Carrier {
+        void send(
+                String from,
+                String to,
+                RaftMessage kind,
+                byte[] request,
+                Duration timeout,
+                RaftTransport.ResponseCallback response);
+    }
 
     /** The election timeout of the members that start from now on. */
     Duration electionTimeout = JRaftSettings.electionTimeout(1);
@@ -201,14 +215,19 @@ final class DurableCluster implements AutoCloseable {
     /** Returns whether a member grants its vote to a candidate that claims the newest possible log. */
     boolean votesFor(String id, String candidate) throws IOException {
         long term = node(id).leadership().term() + 100;
+        return votesFor(id, candidate, term, new Position(1, term));
+    }
+
+    /** Returns whether a member grants its vote to a candidate whose log ends with this entry. */
+    boolean votesFor(String id, String candidate, long term, Position last) throws IOException {
         RequestVoteRequest request = RequestVoteRequest.newBuilder()
                 .setGroupId(ReplicatorWakeUps.group())
                 .setServerId(Peers.peer(candidate).toString())
                 .setPeerId(Peers.peer(id).toString())
                 .setPreVote(false)
                 .setTerm(term)
-                .setLastLogTerm(term)
-                .setLastLogIndex(1)
+                .setLastLogTerm(last.term())
+                .setLastLogIndex(last.index())
                 .build();
         ByteBuffer response = call(candidate, id, RaftMessage.VOTE, request.toByteArray());
         return response.get() == 0 && RequestVoteResponse.parseFrom(response).getGranted();
@@ -246,6 +265,14 @@ final class DurableCluster implements AutoCloseable {
         return checksums;
     }
 
+    static AppendEntriesRequest parseAppend(byte[] request) {
+        try {
+            return AppendEntriesRequest.parseFrom(request);
+        } catch (IOException malformed) {
+            throw new AssertionError(malformed);
+        }
+    }
+
     private final class Network implements RaftTransport {
         @Override
         public RaftTransport.Registration serve(String id, ClusterIdentity identity, RaftTransport.Handler handler) {
@@ -277,20 +304,12 @@ final class DurableCluster implements AutoCloseable {
                 timers.schedule(timeout, () -> response.failed("lost", true));
                 return;
             }
-            transport.send(from, to, kind, request, timeout, response);
+            carrier.send(from, to, kind, request, timeout, response);
         }
 
         /** A probe has no entries either, but it has an empty data field. */
         private boolean dropsNotice(String from, String to, AppendEntriesRequest append) {
             return append.getEntriesCount() == 0 && !append.hasData() && noticeLoss.drops(from, to, append);
-        }
-
-        private static AppendEntriesRequest parseAppend(byte[] request) {
-            try {
-                return AppendEntriesRequest.parseFrom(request);
-            } catch (IOException malformed) {
-                throw new AssertionError(malformed);
-            }
         }
 
         @Override

@@ -5,6 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import dev.praetor.consensus.Commands;
 import dev.praetor.consensus.Member;
+import dev.praetor.consensus.jraft.rpc.ClusterIdentity;
+import dev.praetor.consensus.jraft.rpc.RaftMessage;
+import dev.praetor.consensus.jraft.storage.Position;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -58,6 +61,48 @@ class JointConsensusTest {
             await().until(() -> a.members().size() == 1 && !a.leadership().leading());
 
             assertThat(cluster.votesFor("a", "b")).isTrue();
+        }
+    }
+
+    /** Otherwise removed voters and one that missed their removal could elect a leader without the later writes. */
+    @Test
+    void removedVoterRequiresTheJointEntry() throws IOException {
+        try (DurableCluster cluster = new DurableCluster(directory)) {
+            cluster.electionTimeout = Duration.ofSeconds(3);
+            JRaftConsensus a = cluster.start("a", "a");
+            cluster.start("b");
+            cluster.write("before", 1);
+            Commands.await(a.addMember(DurableCluster.member("b")));
+            cluster.write("more", 1);
+            long term = a.leadership().term();
+            long joint = a.stats().lastLogIndex() + 1;
+            cluster.loss = (_, _, kind, _) -> kind == RaftMessage.TIMEOUT_NOW || kind == RaftMessage.VOTE;
+            Commands.await(a.removeMember("a"));
+            cluster.stop("a", "b");
+            cluster.start("a");
+            cluster.transport.serve("b", new ClusterIdentity("", _ -> {}), (_, _, _, _) -> {});
+
+            assertThat(cluster.votesFor("a", "b", term + 100, new Position(joint - 1, term)))
+                    .isFalse();
+            assertThat(cluster.votesFor("a", "b", term + 101, new Position(joint, term)))
+                    .isTrue();
+        }
+    }
+
+    @Test
+    void restartedFollowerOfASoleVoterAppliesItsLog() {
+        try (DurableCluster cluster = new DurableCluster(directory)) {
+            JRaftConsensus a = cluster.start("a", "a");
+            cluster.start("b");
+            cluster.write("before", 1);
+            Commands.await(a.addMember(new Member("b", "b", false)));
+            cluster.write("data", 3);
+            cluster.awaitKeys("data", 3);
+
+            cluster.stop("b");
+            cluster.start("b");
+
+            cluster.awaitKeys("data", 3);
         }
     }
 

@@ -34,7 +34,8 @@ class ClassPathOrderTest {
                 .containsKeys(
                         "com/alipay/sofa/jraft/entity/RaftOutter.class",
                         "com/alipay/sofa/jraft/util/CrcUtil.class",
-                        "com/alipay/sofa/jraft/util/SignalHelper.class")
+                        "com/alipay/sofa/jraft/util/SignalHelper.class",
+                        "com/alipay/sofa/jraft/util/ThreadHelper.class")
                 .allSatisfy((name, winner) -> assertThat(winner).as(name).startsWith("lib/praetor-"));
     }
 

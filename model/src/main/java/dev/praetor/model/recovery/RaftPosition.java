@@ -46,6 +46,11 @@ public record RaftPosition(
         return new Quorum(voters, oldVoters);
     }
 
+    /** Returns the IDs of the voters, including the previous ones during a membership change. */
+    public List<String> allVoters() {
+        return Stream.concat(voters.stream(), oldVoters.stream()).distinct().toList();
+    }
+
     /** Returns the IDs of all servers in the configuration, sorted. */
     public List<String> peers() {
         return Stream.of(voters, oldVoters, nonVoters)

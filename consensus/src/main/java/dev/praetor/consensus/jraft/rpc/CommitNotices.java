@@ -43,8 +43,9 @@ import java.util.function.Supplier;
  *   <li>Sending only at the commit misses the slower follower, which has not acknowledged the entry yet.
  *   <li>Naming an entry that is sent but not acknowledged lets a follower apply what its disk does not have. After a
  *       crash, it would take its own log for damaged.
- *   <li>Sending JRaft's commit index lets followers show a write before the leader does, so a default read could undo
- *       a stale one. That index also outlives the term: after an election, it may cover entries that replaced T's.
+ *   <li>Sending JRaft's commit index would often let followers show a write before the leader does, which JRaft's
+ *       own requests do only rarely. That index also outlives the term: after an election, it may cover entries that
+ *       replaced T's.
  *   <li>{@code ReplicatorGroup.sendHeartbeat} takes the replicator's lock, which is held while entries are read from disk.
  * </ul>
  */
