@@ -2,28 +2,26 @@ package dev.praetor.server.recovery;
 
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.recovery.ClusterIds;
+import dev.praetor.model.recovery.Election;
 import dev.praetor.model.recovery.LostServer;
 import dev.praetor.model.recovery.RaftPosition;
 import dev.praetor.model.recovery.RecoveryPlan;
 import dev.praetor.model.recovery.ServerStatus;
 import dev.praetor.model.recovery.StorageReport;
 import dev.praetor.model.recovery.Survivor;
-import dev.praetor.model.recovery.VoterState;
 import dev.praetor.protocol.RpcException;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Decides whether a recovery may start, and which server leads it. Pure. */
 final class RecoveryPlanner {
-    /** Raft's order of logs, oldest first. */
-    private static final Comparator<ServerStatus> LOG_ORDER = Comparator.comparingLong(
-                    (ServerStatus status) -> status.raft().lastTerm())
-            .thenComparingLong(status -> status.raft().lastIndex());
+    private static final Comparator<ServerStatus> LOG_ORDER =
+            Comparator.comparing(ServerStatus::raft, Election.LOG_ORDER);
 
     /** The ID breaks ties, so that every survivor chooses the same server. */
     private static final Comparator<ServerStatus> NEWEST_FIRST =
@@ -56,16 +54,11 @@ final class RecoveryPlanner {
         }
         RaftPosition newest = intact.getFirst().raft();
         Set<String> responding = survey.responding(cluster);
-        // A recovery can lose writes, so it is no remedy for servers that are merely slow.
-        Set<String> voting = survey.responding(cluster, VoterState::storesEntries);
-        requireLostQuorum(newest, voting, names);
-        // The newest configuration may be uncommitted, so an older one may still elect a leader.
-        intact.stream()
-                .filter(RecoveryPlanner::isVoter)
-                .forEach(status -> requireLostQuorum(status.raft(), supporters(status, intact, voting), names));
+        Election election = survey.election(cluster);
+        requireLostQuorum(election, intact, names);
         for (ServerStatus status : intact) {
             // It could not store the decision, and may have writes that the other survivors lack.
-            if (!voting.contains(status.id())) {
+            if (!election.positions().containsKey(status.id())) {
                 throw conflict("the disk of server " + status.node()
                         + " has stalled; wait until it recovers, or stop that server to give it up");
             }
@@ -77,7 +70,10 @@ final class RecoveryPlanner {
             }
         }
         ServerStatus leader = intact.stream()
-                .filter(status -> !status.readReplica() && newest.peers().contains(status.id()))
+                .filter(status -> !status.readReplica())
+                // The newest log may end with its own server's removal.
+                .filter(status ->
+                        newest.peers().contains(status.id()) || Election.LOG_ORDER.compare(status.raft(), newest) == 0)
                 .findFirst()
                 .orElseThrow(() ->
                         conflict("no voter or standby survived; restart a read replica with read_replica = false and"
@@ -88,7 +84,9 @@ final class RecoveryPlanner {
                         .map(status -> new Survivor(
                                 status.id(), status.node(), status.raft().lastIndex()))
                         .toList(),
-                newest.peers().stream()
+                Stream.concat(newest.peers().stream(), decisive(cluster, survey, newest).peers().stream())
+                        .distinct()
+                        .sorted()
                         .filter(id -> !responding.contains(id))
                         .map(id -> new LostServer(id, names.apply(id)))
                         .toList());
@@ -106,19 +104,24 @@ final class RecoveryPlanner {
     }
 
     /**
-     * Returns the responding servers that might vote for a candidate. A server with a newer log never does. Otherwise a
-     * server that was removed while it was down, and still lists itself as a voter, would seem to restore the quorum.
+     * Returns the state whose voters an election needs: that of the best candidate. A server with a newer log may have a
+     * later configuration, but does not campaign if it has no vote there. A server that this later configuration lacks
+     * was removed while it was down.
+     *
+     * @param fallback returned if no server that stores entries is in the cluster
      */
-    private static Set<String> supporters(
-            ServerStatus candidate, List<ServerStatus> survivors, Set<String> responding) {
-        Set<String> ids = new TreeSet<>(responding);
-        // Under a leader, the logs grow during the survey and cannot be compared.
-        if (candidate.raft().leader().isEmpty()) {
-            survivors.stream()
-                    .filter(other -> LOG_ORDER.compare(other, candidate) > 0)
-                    .forEach(other -> ids.remove(other.id()));
-        }
-        return ids;
+    static RaftPosition decisive(String cluster, StatusSurvey survey, RaftPosition fallback) {
+        Map<String, RaftPosition> positions = survey.election(cluster).positions();
+        RaftPosition newest = positions.values().stream()
+                .filter(position -> !position.voters().isEmpty())
+                .max(Election.LOG_ORDER)
+                .orElse(fallback);
+        return positions.entrySet().stream()
+                .filter(server -> server.getValue().allVoters().contains(server.getKey())
+                        && newest.peers().contains(server.getKey()))
+                .map(Map.Entry::getValue)
+                .max(Election.LOG_ORDER)
+                .orElse(newest);
     }
 
     private static boolean isDamaged(ServerStatus status) {
@@ -127,18 +130,23 @@ final class RecoveryPlanner {
     }
 
     private static boolean isVoter(ServerStatus status) {
-        return status.raft().voters().contains(status.id());
+        return status.raft().allVoters().contains(status.id());
     }
 
-    private static void requireLostQuorum(RaftPosition position, Set<String> responding, UnaryOperator<String> names) {
-        if (position.quorum().isMetBy(responding)) {
-            List<String> up = position.voters().stream()
-                    .filter(responding::contains)
-                    .map(names)
-                    .sorted()
-                    .toList();
-            throw conflict("quorum is not lost; " + up.size() + " of "
-                    + position.voters().size() + " voters respond (" + String.join(", ", up) + ")");
+    private static void requireLostQuorum(
+            Election election, List<ServerStatus> survivors, UnaryOperator<String> names) {
+        for (ServerStatus status : survivors) {
+            if (election.canWin(status.id())) {
+                List<String> voters = status.raft().allVoters();
+                List<String> up = voters.stream()
+                        .filter(id -> election.positions().containsKey(id)
+                                || election.unknown().contains(id))
+                        .map(names)
+                        .sorted()
+                        .toList();
+                throw conflict("quorum is not lost; " + up.size() + " of " + voters.size() + " voters respond ("
+                        + String.join(", ", up) + ")");
+            }
         }
     }
 

@@ -68,8 +68,9 @@ record ServerChecks(
         if (local.voters().isEmpty()) {
             return Problem.NOT_JOINED.observed("There is no leader: this server has not joined a cluster");
         }
-        String lost = "There is no leader: quorum is lost"
-                + (tolerance(VoterState::storesEntries) < 0 ? "; " + describeVoters() : "");
+        boolean electable = survey.election(local.cluster()).canSucceed();
+        String lost =
+                "There is no leader: quorum is lost" + (electable ? "" : "; " + describeVoters() + describeStalemate());
         if (superseded) {
             return Problem.RECOVERY_BLOCKED.observed(
                     lost + ". Gossip reports that the cluster was recovered without this server");
@@ -80,10 +81,12 @@ record ServerChecks(
             return Problem.QUORUM_LOST.observed(
                     lost, plan.lost().stream().map(LostServer::node).sorted().toList());
         } catch (RpcException conflict) {
-            return tolerance() < 0
-                    ? Problem.RECOVERY_BLOCKED.observed(lost + ". " + conflict.getMessage(), silentVoters())
-                    : Problem.NO_LEADER.observed(
-                            "There is no leader, although a majority of the voters responds" + describeImpaired());
+            // A stalled disk may recover, and then lets the voters that respond elect a leader.
+            boolean waits = electable || (tolerance() >= 0 && tolerance(VoterState::storesEntries) < 0);
+            return waits
+                    ? Problem.NO_LEADER.observed(
+                            "There is no leader, although a majority of the voters responds" + describeImpaired())
+                    : Problem.RECOVERY_BLOCKED.observed(lost + ". " + conflict.getMessage(), silentVoters());
         }
     }
 
@@ -107,11 +110,23 @@ record ServerChecks(
                 : Observation.ok("leader", "The leader is " + leader);
     }
 
+    /** Explains why there is no election although enough voters seem to respond. */
+    private String describeStalemate() {
+        return tolerance(VoterState::storesEntries) < 0
+                ? ""
+                : ", but none can win an election, because a voter has no data or a membership change was interrupted";
+    }
+
+    /** Without a leader, this server's configuration may be outdated, or ahead of every candidate's. */
+    private RaftPosition configuration() {
+        return survey.responding(local.cluster()).contains(local.leader())
+                ? local
+                : RecoveryPlanner.decisive(local.cluster(), survey, local);
+    }
+
     /** Includes the previous voters during a membership change, which still needs them. */
     private List<String> voters() {
-        return Stream.concat(local.voters().stream(), local.oldVoters().stream())
-                .distinct()
-                .toList();
+        return configuration().allVoters();
     }
 
     private List<String> silentVoters() {
@@ -129,7 +144,7 @@ record ServerChecks(
     }
 
     private int tolerance(Predicate<VoterState> counted) {
-        return local.quorum().tolerance(survey.responding(local.cluster(), counted));
+        return configuration().quorum().tolerance(survey.responding(local.cluster(), counted));
     }
 
     private String describeVoters() {

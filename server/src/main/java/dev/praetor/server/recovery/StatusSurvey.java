@@ -1,12 +1,16 @@
 package dev.praetor.server.recovery;
 
+import dev.praetor.model.recovery.Election;
+import dev.praetor.model.recovery.RaftPosition;
 import dev.praetor.model.recovery.ServerStatus;
 import dev.praetor.model.recovery.VoterState;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /**
  * The responses of several servers to one round of status requests.
@@ -14,6 +18,8 @@ import java.util.function.Predicate;
  * @param errors the errors that servers responded with, by ID
  */
 record StatusSurvey(List<Report> reports, Map<String, String> errors) {
+    private static final Pattern STRICT_RELEASE = Pattern.compile("0\\.[0-9]\\.");
+
     /** A status, and this server's clock before and after the request, in milliseconds since the epoch. */
     record Report(ServerStatus status, long sentMillis, long receivedMillis) {}
 
@@ -41,5 +47,22 @@ record StatusSurvey(List<Report> reports, Map<String, String> errors) {
                 .filter(status -> !condition.test(VoterState.of(status.storage())))
                 .forEach(status -> ids.remove(status.id()));
         return ids;
+    }
+
+    /** Returns the election among the responding servers that store entries. */
+    Election election(String cluster) {
+        // A recovery can lose writes, so it is no remedy for servers that are merely slow.
+        Set<String> voting = responding(cluster, VoterState::storesEntries);
+        Map<String, RaftPosition> positions = new TreeMap<>();
+        Set<String> strict = new TreeSet<>();
+        for (ServerStatus status : statuses()) {
+            if (voting.contains(status.id())) {
+                positions.put(status.id(), status.raft());
+                if (STRICT_RELEASE.matcher(status.version()).lookingAt()) {
+                    strict.add(status.id());
+                }
+            }
+        }
+        return new Election(positions, errors.keySet(), strict);
     }
 }

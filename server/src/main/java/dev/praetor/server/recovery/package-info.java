@@ -27,8 +27,9 @@
  * <h2>Steps</h2>
  *
  * <ol>
- *   <li>{@link RecoveryPlanner} checks that quorum is really lost. As the leader, it picks the survivor with the newest
- *       log that is not a read replica.
+ *   <li>{@link RecoveryPlanner} checks that quorum is really lost, which means that no survivor can win an
+ *       {@link dev.praetor.model.recovery.Election}. As the leader, it picks the survivor with the newest log that is
+ *       not a read replica.
  *   <li>That server saves a snapshot for the operator, and then writes the decision to disk
  *       ({@link RecoveryCoordinator}). This is the point of no return: a restart resumes from here.
  *   <li>It makes itself the only voter, which commits its whole log. It raises the index that clients see by 100

@@ -28,6 +28,7 @@ import dev.praetor.server.FakeGossip;
 import dev.praetor.server.TestCluster;
 import dev.praetor.server.TestServer;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -171,6 +172,25 @@ class OperatorServiceTest {
         first.call(OperatorMethods.RAFT_REMOVE_PEER_BY_ID, peer("", "1"));
         assertThat(first.rejection(OperatorMethods.RAFT_REMOVE_PEER_BY_ID, peer("", TestServer.ID)))
                 .isEqualTo("need at least one voter in configuration: {[]}");
+    }
+
+    @Test
+    void theLeaderHandsOverBeforeItIsRemoved() {
+        List<Integer> membersAtHandover = new ArrayList<>();
+        for (TestServer server : List.of(second, third)) {
+            server.node.consensus().onLeadership(leadership -> {
+                if (leadership.leading()) {
+                    membersAtHandover.add(server.node.consensus().members().size());
+                }
+            });
+        }
+        cluster.gossip.removeSilently("server-0");
+        TestServer.Call<?> removal = first.start(OperatorMethods.RAFT_REMOVE_PEER_BY_ID, peer("", TestServer.ID));
+        cluster.timers.advance(TestCluster.ELECTION.multipliedBy(2));
+
+        assertThat(removal.value()).isNotNull();
+        assertThat(membersAtHandover).containsExactly(3);
+        assertThat(memberIds()).containsExactly("1", "2");
     }
 
     @Test

@@ -105,11 +105,60 @@ class RecoveryPlannerTest {
     }
 
     @Test
-    void countsServersWithoutAStatusOrDataAsResponding() {
+    void aVoterThatMissedAnAdditionElectsTheNewServer() {
+        survey.add("c", position(1, 2, "abc", "", ""))
+                .add("d", position(1, 9, "abcde", "", ""))
+                .add("e", position(1, 9, "abcde", "", ""));
+        assertConflict("quorum is not lost; 3 of 5 voters respond (c, d, e)");
+
+        survey.setVersion("c", "0.9.0 (commit 1c43a8ee)");
+        assertThat(plan().survivors()).extracting(Survivor::id).containsExactly("d", "e", "c");
+    }
+
+    @Test
+    void aRemovedLeaderElectsTheVoterWithTheJointEntry() {
+        survey.add("a", position(1, 6, "b", "", "")).add("b", position(1, 5, "b", "ab", ""));
+        assertConflict("quorum is not lost; 2 of 2 voters respond (a, b)");
+
+        survey.setVersion("a", "0.9.0 (commit 1c43a8ee)");
+        assertThat(plan().survivors()).extracting(Survivor::id).containsExactly("a", "b");
+        assertThat(plan().lost()).isEmpty();
+    }
+
+    @Test
+    void aNonVoterWithTheFinalEntryDoesNotCompleteAChange() {
+        survey.add("s", position(1, 6, "acd", "", "s"))
+                .add("c", position(1, 5, "acd", "abcd", "s"))
+                .add("d", position(1, 5, "acd", "abcd", "s"));
+
+        assertThat(plan().survivors()).extracting(Survivor::id).containsExactly("s", "c", "d");
+        assertThat(plan().lost()).extracting(LostServer::id).containsExactly("a", "b");
+    }
+
+    @Test
+    void aSurvivorWhoseLogEndsWithItsRemovalCanLead() {
+        survey.add("a", position(1, 6, "b", "", ""));
+
+        assertThat(plan().survivors()).extracting(Survivor::id).containsExactly("a");
+        assertThat(plan().lost()).extracting(LostServer::id).containsExactly("b");
+    }
+
+    @Test
+    void aVoterWithoutDataCountsOnlyUnderALeader() {
+        survey.add("a", position(1, 5, "abc", "", "")).add("b", position(0, 0, "", "", ""));
+        assertThat(plan().lost()).extracting(LostServer::id).containsExactly("c");
+
+        survey.reports.removeFirst();
+        survey.add("a", following("a", CLUSTER, "abc"));
+        assertConflict("2 of 3 voters respond (a, b)");
+    }
+
+    @Test
+    void countsServersWithoutAStatusAsResponding() {
         survey.add("a", position(1, 1, "abcde", "", ""));
         survey.errors.put("b", "rate limit exceeded");
         assertConflict("server b responded with an error: rate limit exceeded");
-        survey.add("c", following("", "", ""));
+        survey.add("c", position(1, 1, "abcde", "", ""));
         assertConflict("3 of 5 voters respond (a, b, c)");
     }
 

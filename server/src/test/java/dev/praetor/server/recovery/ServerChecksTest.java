@@ -84,6 +84,34 @@ class ServerChecksTest {
     }
 
     @Test
+    void advisesWaitingOnlyForAnElectionThatCanSucceed() {
+        RaftPosition removed = Surveys.position(1, 6, "b", "", "");
+        survey.reports.clear();
+        survey.add("a", removed).add("b", Surveys.position(1, 5, "b", "ab", ""));
+        assertThat(observe(removed, false).getFirst().problem()).isEqualTo(Problem.NO_LEADER);
+
+        survey.setVersion("a", "0.9.0 (commit 1c43a8ee)");
+        assertThat(observe(removed, false).getFirst())
+                .isEqualTo(Problem.QUORUM_LOST.observed(
+                        "There is no leader: quorum is lost; 2 of 2 voters respond, but none can win an"
+                                + " election, because a voter has no data or a membership change was"
+                                + " interrupted"));
+    }
+
+    @Test
+    void countsTheVotersOfTheBestCandidate() {
+        RaftPosition outdated = Surveys.position(1, 2, "abc", "", "");
+        survey.reports.clear();
+        survey.add("c", outdated).add("d", Surveys.position(1, 9, "abcde", "abcd", ""));
+        assertThat(observe(outdated, false).getFirst())
+                .isEqualTo(Problem.QUORUM_LOST.observed(
+                        "There is no leader: quorum is lost; 2 of 5 voters respond (not a, b, e)", "a", "b", "e"));
+
+        survey.add("b", outdated);
+        assertThat(observe(outdated, false).getFirst().problem()).isEqualTo(Problem.NO_LEADER);
+    }
+
+    @Test
     void doesNotSayToStartServersThatAreRunning() {
         RaftPosition leaderless = following("", CLUSTER, "ab");
         survey.reports.clear();

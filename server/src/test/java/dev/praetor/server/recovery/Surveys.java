@@ -38,6 +38,17 @@ final class Surveys {
         return this;
     }
 
+    /** Changes the release of a server that was added without a storage report. */
+    void setVersion(String id, String version) {
+        reports.replaceAll(report -> report.status().id().equals(id)
+                ? new StatusSurvey.Report(
+                        new ServerStatus(
+                                id, id, false, report.status().raft(), version, 0, 50, 100, 0, 0, null, 0, null),
+                        0,
+                        0)
+                : report);
+    }
+
     StatusSurvey build() {
         return new StatusSurvey(reports, errors);
     }

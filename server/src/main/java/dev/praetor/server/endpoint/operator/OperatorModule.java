@@ -29,9 +29,10 @@ public final class OperatorModule implements ServerModule {
     @Override
     public void register(ModuleRegistry registry, ServerContext context) {
         Consensus consensus = context.consensus();
+        String self = context.settings().nodeId();
         steps = new SafeSteps(
                 consensus,
-                context.settings().nodeId(),
+                self,
                 id -> context.peers().call(id, StatusMethods.RAFT_STATS, Nothing.INSTANCE, STATS_TIMEOUT),
                 context.tools().leaderExecutor());
         autopilot = registry.raftTask("autopilot", executor -> createAutopilot(context, executor));
@@ -40,11 +41,9 @@ public final class OperatorModule implements ServerModule {
         registry.method(
                 OperatorMethods.RAFT_GET_CONFIGURATION,
                 new OperatorRaftConfiguration(consensus, autopilot, context.nodeNames()));
-        registry.method(OperatorMethods.RAFT_REMOVE_PEER_BY_ID, OperatorRaftRemovePeer.byId(consensus));
-        registry.method(OperatorMethods.RAFT_REMOVE_PEER_BY_ADDRESS, OperatorRaftRemovePeer.byAddress(consensus));
-        registry.method(
-                OperatorMethods.TRANSFER_LEADER,
-                new OperatorTransferLeader(consensus, context.settings().nodeId()));
+        registry.method(OperatorMethods.RAFT_REMOVE_PEER_BY_ID, OperatorRaftRemovePeer.byId(consensus, self));
+        registry.method(OperatorMethods.RAFT_REMOVE_PEER_BY_ADDRESS, OperatorRaftRemovePeer.byAddress(consensus, self));
+        registry.method(OperatorMethods.TRANSFER_LEADER, new OperatorTransferLeader(consensus, self));
         registry.method(OperatorMethods.AUTOPILOT_GET_CONFIGURATION, new OperatorAutopilotGetConfiguration(autopilot));
         registry.method(
                 OperatorMethods.AUTOPILOT_SET_CONFIGURATION,
