@@ -100,7 +100,7 @@
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <!-- The tests of agent/client run a client agent's routing and heartbeats against these in-memory servers. -->
+            <!-- The tests of agent/client and agent/runtime run parts of an agent against these in-memory servers. -->
             <id>fixtures</id>
             <phase>package</phase>
             <configuration>

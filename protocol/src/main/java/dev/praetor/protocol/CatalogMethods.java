@@ -7,6 +7,8 @@ import static dev.praetor.model.acl.rule.Resource.SERVICE;
 import static dev.praetor.protocol.PermissionRule.check;
 import static dev.praetor.protocol.PermissionRule.filter;
 
+import dev.praetor.model.catalog.HealthUpdate;
+import dev.praetor.model.catalog.HealthUpdateCodec;
 import dev.praetor.model.catalog.IndexedNodeServiceList;
 import dev.praetor.model.catalog.IndexedNodeServiceListCodec;
 import dev.praetor.model.catalog.IndexedNodeServices;
@@ -68,6 +70,18 @@ public final class CatalogMethods {
             Routing.ticketedWrite(),
             DeregisterRequestCodec.INSTANCE,
             new NothingCodec());
+
+    /**
+     * Updates the health of a stored instance or node, and returns whether that needs a stand-in check. A Praetor
+     * extension.
+     */
+    public static final Method<HealthUpdate, Boolean> HEALTH_UPDATE = new Method<>(
+            "Catalog.HealthUpdate",
+            PermissionRules.of(check(NODE, WRITE), check(SERVICE, WRITE)),
+            RateClass.WRITE,
+            Routing.write(),
+            HealthUpdateCodec.INSTANCE,
+            Codecs.BOOL);
 
     /** Permanently removes a service instance or node. A Praetor extension. */
     public static final Method<RemoveRequest, RemoveReply> REMOVE = new Method<>(

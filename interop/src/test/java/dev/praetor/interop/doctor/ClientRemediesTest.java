@@ -118,7 +118,8 @@ final class ClientRemediesTest extends RemedyScenarios {
         doctor.prepare("acl", "token", "delete", "-accessor-id=" + accessor);
         // This update is written with the caller's token, but the expiry that follows needs the check's own.
         client.useToken(s1.token()).put("/v1/agent/check/warn/disk", "");
-        eventually(() -> assertThat(process.log()).contains("Register the check again with a valid token"));
+        eventually(() -> assertThat(process.log()).contains("Synced only the health of a rejected registration"));
+        eventually(() -> assertThat(s1.get("/v1/health/node/c1").join()).contains("TTL expired"));
 
         assertThat(client.put(register, check.formatted("second"))).isEqualTo(200);
         eventually(() -> assertThat(s1.get("/v1/health/node/c1").join()).contains("second"));

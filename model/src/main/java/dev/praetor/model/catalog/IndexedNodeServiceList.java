@@ -15,16 +15,18 @@ import org.jspecify.annotations.Nullable;
  * @param removals the registrations that the node's agent should remove locally, or {@code null}
  * @param maintenance the orders that wait for the node's agent, or {@code null}. They have their own field, because
  *     older agents would take an entry in {@code removals} for a deregistration
+ * @param hidden the entries that ACLs hide from the node's agent; {@code null} if there are none, or the server does not say
  */
 @GoStruct("IndexedNodeServiceList")
 public record IndexedNodeServiceList(
         NodeServiceList nodeServices,
         @Addition @Nullable List<PendingRemoval> removals,
         @Addition @Nullable List<MaintenanceOrder> maintenance,
+        @Addition @Nullable List<HiddenEntry> hidden,
         @Inline QueryMeta meta)
         implements OrderedResponse {
 
     public IndexedNodeServiceList(NodeServiceList nodeServices, QueryMeta meta) {
-        this(nodeServices, null, null, meta);
+        this(nodeServices, null, null, null, meta);
     }
 }

@@ -66,6 +66,8 @@ public enum ErrorCode {
 
     INVALID_REQUEST(JoinErrors.INVALID + "*", "Invalid OIDC login request: *"),
     CONFLICT(JoinErrors.CONFLICT + "*", RecoveryPlan.CONFLICT + "*", MigrationStatus.CONFLICT + "*"),
+    /** A deregistration names a check that does not exist, and its token lacks {@code node:write}. */
+    CHECK_ALREADY_REMOVED("Unknown check ID '*"),
     CHECK_WITHOUT_TTL("CheckID \"*"),
     /** Consul 1.22 rejects a service that repeats its default port in {@code Port}. */
     PORT_BESIDE_PORTS("1 error occurred:\n\t* Cannot set both Port and Ports*"),

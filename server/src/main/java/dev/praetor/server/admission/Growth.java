@@ -39,7 +39,7 @@ record Growth(long bytes, Kind kind) {
 
     enum Kind {
         DATA,
-        /** Only the results of existing checks grow. */
+        /** Only the results of existing checks grow, or {@link Markers} are added. */
         HEALTH,
         /** The trial failed or was skipped, but the command may succeed after those in flight. */
         UNCERTAIN
@@ -72,7 +72,7 @@ record Growth(long bytes, Kind kind) {
         }
         List<Change<?>> changes = applied.changes().changes();
         boolean health = changes.stream().anyMatch(change -> change.after() instanceof HealthCheck)
-                && changes.stream().allMatch(Growth::addsNoData);
+                && changes.stream().allMatch(change -> addsNoData(change, state));
         return new Growth(
                 Receipts.bytesWithout(trial.snapshot()) - Receipts.bytesWithout(state),
                 health ? Kind.HEALTH : Kind.DATA);
@@ -85,9 +85,10 @@ record Growth(long bytes, Kind kind) {
                 || (result instanceof TxnResponse response && response.errors() != null);
     }
 
-    private static boolean addsNoData(Change<?> change) {
+    private static boolean addsNoData(Change<?> change, StateSnapshot state) {
         return switch (change.after()) {
             case Mark _, Extinction _, Counter _, Tombstone _ -> true;
+            case HealthCheck after when Markers.subjectOf(after, state) != null -> true;
             case HealthCheck after
             when change.before() instanceof HealthCheck before ->
                 after.status().length() <= HealthCheck.MAINTENANCE.length()

@@ -21,10 +21,13 @@ import dev.praetor.model.txn.TxnOp;
 import dev.praetor.model.txn.TxnRequest;
 import dev.praetor.server.members.ServerMember;
 import dev.praetor.state.Staging;
+import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.catalog.CatalogLimits;
+import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.receipt.Receipts;
 import dev.praetor.state.schema.Schema;
+import dev.praetor.state.table.HeapSize;
 import dev.praetor.state.table.TableVersion;
 import java.time.Duration;
 import java.util.List;
@@ -59,6 +62,8 @@ public final class StoreQuota {
 
     /** The growth that a health update with short output is always allowed. */
     private static final int SHORT_UPDATE_BYTES = 2_048;
+
+    private static final int MARKER_COPIES = 2;
 
     private final Consensus raft;
     private final Schema schema;
@@ -190,7 +195,7 @@ public final class StoreQuota {
      */
     private @Nullable Command withShortOutput(Command command) {
         Record request = command.request();
-        int updates = 0;
+        long allowed = 0;
         if (request instanceof RegisterRequest register) {
             List<HealthCheck> checks = CatalogLimits.requestChecks(register);
             checks.replaceAll(StoreQuota::shorten);
@@ -198,17 +203,24 @@ public final class StoreQuota {
                     .check(null)
                     .checks(checks)
                     .build();
-            updates = checks.size();
+            allowed = checks.stream().mapToLong(this::allowance).sum();
         } else if (request instanceof TxnRequest transaction && transaction.ops() != null) {
             List<TxnOp> operations =
                     transaction.ops().stream().map(StoreQuota::shorten).toList();
             request = new TxnRequest(transaction.datacenter(), operations, transaction.writeRequest());
-            updates = operations.size();
+            allowed = (long) operations.size() * SHORT_UPDATE_BYTES;
         }
         Command shortened = new Command(command.type(), request, command.stamp());
-        return Growth.measure(schema, shortened, raft.snapshot()).bytes() <= (long) updates * SHORT_UPDATE_BYTES
-                ? shortened
-                : null;
+        return Growth.measure(schema, shortened, raft.snapshot()).bytes() <= allowed ? shortened : null;
+    }
+
+    /** A new marker repeats the ID, name and tags of its subject, in its row and in the keys of its indexes. */
+    private long allowance(HealthCheck check) {
+        StateSnapshot state = raft.snapshot();
+        Record subject = Markers.subjectOf(check, state);
+        return subject == null || CatalogReads.check(state, check.node(), check.checkId()) != null
+                ? SHORT_UPDATE_BYTES
+                : SHORT_UPDATE_BYTES + MARKER_COPIES * HeapSize.of(subject);
     }
 
     private static TxnOp shorten(TxnOp operation) {
@@ -223,15 +235,19 @@ public final class StoreQuota {
                         operation.session());
     }
 
+    /** The notes of a drain are its reason. */
     private static HealthCheck shorten(HealthCheck check) {
-        String output = check.output();
-        if (output.codePointCount(0, output.length()) <= SHORT_OUTPUT) {
-            return check;
-        }
-        String start = output.substring(0, output.offsetByCodePoints(0, SHORT_OUTPUT));
         return HealthCheckBuilder.from(check)
-                .output(start + "... (truncated: the state store is full)")
+                .output(shorten(check.output()))
+                .notes(check.isMaintenance() ? shorten(check.notes()) : check.notes())
                 .build();
+    }
+
+    private static String shorten(String text) {
+        return text.codePointCount(0, text.length()) <= SHORT_OUTPUT
+                ? text
+                : text.substring(0, text.offsetByCodePoints(0, SHORT_OUTPUT))
+                        + "... (truncated: the state store is full)";
     }
 
     private static Reply<Submission> reject(StoreUsage usage, String subject) {

@@ -93,6 +93,7 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
         this.reconciler = new Reconciler(
                 local,
                 catalog,
+                new CatalogWriter(catalog, tokens, local),
                 store,
                 new SyncJournal(node.id(), observer),
                 schedule,

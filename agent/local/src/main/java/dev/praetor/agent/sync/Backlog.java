@@ -48,7 +48,7 @@ final class Backlog {
 
     synchronized void add(Entry entry) {
         switch (entry.kind()) {
-            case SERVICE -> services.add(entry.id());
+            case SERVICE, HEALTH -> services.add(entry.id());
             case CHECK -> checks.add(entry.id());
             case NODE -> {
                 // Every round compares the node.

@@ -4,12 +4,12 @@ import dev.praetor.agent.acl.AgentTokens;
 import dev.praetor.agent.local.LocalCheck;
 import dev.praetor.agent.local.LocalService;
 import dev.praetor.agent.local.NodeIdentity;
-import dev.praetor.agent.local.RegistrationToken;
-import dev.praetor.agent.local.Requesters.Requester;
 import dev.praetor.base.Lists;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
+import dev.praetor.model.catalog.Endpoints;
 import dev.praetor.model.catalog.HealthCheck;
+import dev.praetor.model.catalog.HealthUpdate;
 import dev.praetor.model.catalog.IndexedNodeServiceList;
 import dev.praetor.model.catalog.MaintenanceOrder;
 import dev.praetor.model.catalog.Node;
@@ -158,45 +158,38 @@ final class CatalogCalls {
                 stored != null
                         && Names.same(stored.node(), node.name())
                         && (stored.id().isEmpty() || stored.id().equals(node.id())),
-                read.meta().resultsFilteredByAcls(),
+                read.meta().resultsFilteredByAcls() && read.hidden() == null,
                 services.servicesOf(node.name()),
-                checks);
+                checks,
+                Lists.orEmpty(read.hidden()));
     }
 
-    /**
-     * Writes a step.
-     *
-     * @param requester the API caller in whose name to write, or null. A service is always registered with its own token
-     */
-    Reply<Nothing> write(SyncStep step, @Nullable Requester requester) {
-        Caller caller = caller(requester == null ? "" : requester.address());
-        String removalToken = requester == null ? tokens.ofAgent() : requester.token();
-        return switch (step) {
-            case SyncStep.PushNode() ->
-                register(tokens.ofAgent(), caller, baseRequest().skipNodeUpdate(false));
-            case SyncStep.PushService(LocalService service, List<LocalCheck> checks) ->
-                RegistrationToken.of(service.token(), service.origin(), tokens)
-                        .call(token -> register(
-                                token,
-                                caller,
-                                baseRequest()
-                                        .service(service.service())
-                                        .checks(checks.stream()
-                                                .map(LocalCheck::check)
-                                                .toList())));
-            case SyncStep.PushCheck(LocalCheck check) ->
-                requester == null
-                        ? tokenOf(check)
-                                .call(token ->
-                                        register(token, caller, baseRequest().check(check.check())))
-                        : register(requester.token(), caller, baseRequest().check(check.check()));
-            case SyncStep.DropService(String id) -> deregister(removalToken, caller, id, "");
-            case SyncStep.DropCheck(String id) -> deregister(removalToken, caller, "", id);
-        };
+    Reply<Nothing> registerNode() {
+        return register(tokens.ofAgent(), "", baseRequest().skipNodeUpdate(false));
     }
 
-    Reply<Nothing> writeWithAgentToken(HealthCheck check) {
-        return register(tokens.ofAgent(), caller(""), baseRequest().check(check));
+    /** @param client the address of the API caller in whose name to write, or an empty string */
+    Reply<Nothing> register(SyncStep.PushService push, String token, String client) {
+        List<HealthCheck> checks = push.checks().stream().map(LocalCheck::check).toList();
+        return register(
+                token, client, baseRequest().service(push.service().service()).checks(checks));
+    }
+
+    Reply<Nothing> register(HealthCheck check, String token, String client) {
+        return register(token, client, baseRequest().check(check));
+    }
+
+    /** Returns whether the catalog needs a stand-in check to show the report. */
+    Reply<Boolean> report(SyncStep.ReportHealth report, String token) {
+        LocalService service = report.service();
+        HealthUpdate update = new HealthUpdate(
+                node.datacenter(),
+                node.name(),
+                node.id(),
+                service == null ? null : Endpoints.of(service.service()),
+                report.checks().stream().map(LocalCheck::check).toList(),
+                new WriteRequest(token));
+        return router.call(CatalogMethods.HEALTH_UPDATE, update, caller("")).map(response -> response.value());
     }
 
     private Caller caller(String clientAddress) {
@@ -220,21 +213,17 @@ final class CatalogCalls {
                 .skipNodeUpdate(true);
     }
 
-    private Reply<Nothing> register(String token, Caller caller, RegisterRequestBuilder request) {
+    private Reply<Nothing> register(String token, String client, RegisterRequestBuilder request) {
         return router.call(
                         CatalogMethods.REGISTER,
                         request.writeRequest(new WriteRequest(token)).build(),
-                        caller)
+                        caller(client))
                 .map(response -> response.value());
     }
 
-    private Reply<Nothing> deregister(String token, Caller caller, String serviceId, String checkId) {
+    Reply<Nothing> deregister(String serviceId, String checkId, String token, String client) {
         DeregisterRequest request =
                 new DeregisterRequest(node.datacenter(), node.name(), serviceId, checkId, "", new WriteRequest(token));
-        return router.call(CatalogMethods.DEREGISTER, request, caller).map(response -> response.value());
-    }
-
-    RegistrationToken tokenOf(LocalCheck check) {
-        return RegistrationToken.of(check.token(), check.origin(), tokens);
+        return router.call(CatalogMethods.DEREGISTER, request, caller(client)).map(response -> response.value());
     }
 }

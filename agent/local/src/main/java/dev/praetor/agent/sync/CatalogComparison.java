@@ -81,6 +81,15 @@ final class CatalogComparison {
                         remote);
     }
 
+    /** Returns whether writing a check would change its status, but not its definition. */
+    static boolean differInStatusOnly(HealthCheck local, @Nullable HealthCheck remote) {
+        return remote != null
+                && !local.status().equals(remote.status())
+                && local.serviceName().equals(remote.serviceName())
+                && ownFieldsExceptOutput(
+                        HealthCheckBuilder.from(local).status(remote.status()).build(), remote);
+    }
+
     static boolean sameTags(@Nullable List<String> one, @Nullable List<String> other) {
         return Lists.orEmpty(one).equals(Lists.orEmpty(other));
     }

@@ -1,127 +1,129 @@
 package dev.praetor.agent.sync;
 
-import dev.praetor.agent.acl.AclDenial;
+import dev.praetor.agent.acl.AgentTokens;
 import dev.praetor.agent.local.LocalCheck;
 import dev.praetor.agent.local.LocalService;
 import dev.praetor.agent.local.LocalState;
+import dev.praetor.agent.local.RegistrationToken;
 import dev.praetor.agent.local.Requesters;
 import dev.praetor.agent.local.Requesters.Requester;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.catalog.HealthCheck;
-import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.error.Outage;
 import dev.praetor.protocol.Nothing;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes sync steps to the catalog and to the agent's view of it. Thread-safe.
+ * Chooses the token for each step, and writes the step to the catalog and to the agent's view of it. Thread-safe.
  *
  * <ul>
- *   <li>If a check is rejected, its status is written to the stored definition instead. A full store accepts that. After a
- *       denial this takes another token, because the one that registered the check may have been deleted or narrowed.
- *   <li>If the catalog still does not show that the check fails, the agent deregisters the instance, for which
- *       {@code node:write} is enough.
+ *   <li>A definition is written with the token that registered it.
+ *   <li>Removals and health reports use the agent token. Not every agent has a valid one, so the token of the service
+ *       comes next. The agent only deregisters what the view has: the catalog ignores the case of IDs, so registering and
+ *       deregistering {@code DB-1} would otherwise remove someone else's {@code db-1}.
  *   <li>A deregistration or status change that an API caller requested is first tried with that caller's token, so that
  *       history names it.
- *   <li>Other deregistrations use the agent token, so the agent only deregisters what it has seen in the catalog or
- *       written there. The catalog ignores the case of IDs: otherwise, registering and deregistering {@code DB-1} would
- *       remove someone else's {@code db-1}.
  * </ul>
  */
-record CatalogWriter(CatalogCalls catalog, SyncJournal journal, LocalState state) {
+record CatalogWriter(CatalogCalls catalog, AgentTokens tokens, LocalState state) {
 
-    /**
-     * Fails with the rejection even if the status was written in another way, or with an outage that prevented that.
-     *
-     * @param repeated whether the entry's previous write was rejected too
-     */
-    Reply<Nothing> write(SyncStep step, RemoteView stored, boolean repeated) {
-        return sendForRequester(step, stored)
-                .otherwise(cause -> step instanceof SyncStep.PushCheck(LocalCheck check) && !Outage.caused(cause)
-                        ? onRejected(check, stored, repeated, cause)
-                        : Reply.failed(cause));
-    }
-
-    private Reply<Nothing> onRejected(LocalCheck check, RemoteView stored, boolean repeated, Throwable cause) {
-        Reply<Boolean> written = Reply.of(false);
-        for (Supplier<Reply<Nothing>> fallback : fallbacks(check, stored, AclDenial.of(cause) != null)) {
-            written = written.then(done -> done
-                    ? Reply.of(true)
-                    : fallback.get()
-                            .map(_ -> true)
-                            .otherwise(next -> Outage.caused(next) ? Reply.failed(next) : Reply.of(false)));
-        }
-        // An unknown error may be a passing one, which must not cost the instance its other checks and their sessions.
-        boolean lasting = repeated || ErrorCode.of(cause) != ErrorCode.OTHER;
-        return written.then(done -> {
-            if (done && check.isMaintenance()) {
-                return Reply.of(Nothing.INSTANCE);
-            }
-            return !done && lasting && hidesFailure(check, stored)
-                    ? withdraw(check, stored).then(_ -> Reply.failed(cause))
-                    : Reply.failed(cause);
-        });
-    }
-
-    /** Returns the other ways to get a rejected check's status into the catalog, best first. */
-    private List<Supplier<Reply<Nothing>>> fallbacks(LocalCheck check, RemoteView stored, boolean denied) {
-        LocalCheck update = statusUpdate(check, stored);
-        if (!denied) {
-            return update == null || differsOnlyInResult(check, stored)
-                    ? List.of()
-                    : List.of(() -> send(new SyncStep.PushCheck(update), stored));
-        }
-        List<Supplier<Reply<Nothing>>> fallbacks = new ArrayList<>();
-        LocalService service = state.saved().service(check.check().serviceId());
-        if (update != null) {
-            fallbacks.add(() -> sendWithAgentToken(update, stored).map(done -> {
-                journal.syncedWithAgentToken(check.id());
-                return done;
-            }));
-        } else if (service == null && check.isMaintenance()) {
-            // Maintenance mode often outlasts the token of the operator who enabled it.
-            fallbacks.add(() -> sendWithAgentToken(check, stored));
-        }
-        LocalCheck borrower = update == null && SyncPlan.mayUseServiceToken(check, stored) ? check : update;
-        if (borrower != null && service != null && !SyncPlan.hasSameToken(check, service)) {
-            LocalCheck lent = new LocalCheck(borrower.check(), check.type(), service.token(), service.origin(), null);
-            fallbacks.add(() -> send(new SyncStep.PushCheck(lent), stored));
-        }
-        return fallbacks;
-    }
-
-    private Reply<Nothing> sendWithAgentToken(LocalCheck check, RemoteView stored) {
-        return catalog.writeWithAgentToken(check.check()).map(_ -> record(new SyncStep.PushCheck(check), stored));
-    }
-
-    private Reply<Nothing> send(SyncStep step, RemoteView stored) {
-        return catalog.write(step, null).map(_ -> record(step, stored));
-    }
-
-    private Reply<Nothing> sendForRequester(SyncStep step, RemoteView stored) {
+    Reply<Nothing> write(SyncStep step, RemoteView stored) {
         Requester requester = requesterOf(step, stored);
-        if (requester == null) {
-            return send(step, stored);
-        }
-        return catalog.write(step, requester)
-                .map(_ -> record(step, stored))
-                .otherwise(cause -> AclDenial.of(cause) == null || step instanceof SyncStep.PushService
-                        ? Reply.failed(cause)
-                        : send(step, stored))
+        return send(step, requester, stored)
                 .map(done -> {
-                    state.requesters().written(SyncPlan.affectedBy(List.of(step)), requester);
+                    stored.apply(step);
+                    if (requester != null) {
+                        state.requesters().written(SyncPlan.affectedBy(List.of(step)), requester);
+                    }
                     return done;
+                })
+                .otherwise(cause -> {
+                    if (Outage.caused(cause)) {
+                        stored.doubt(step);
+                    }
+                    return Reply.failed(cause);
                 });
+    }
+
+    private Reply<Nothing> send(SyncStep step, @Nullable Requester requester, RemoteView stored) {
+        return switch (step) {
+            case SyncStep.PushNode() -> catalog.registerNode();
+            case SyncStep.PushService push ->
+                tokenOf(push.service())
+                        .call(token -> catalog.register(push, token, requester == null ? "" : requester.address()));
+            case SyncStep.PushCheck(LocalCheck check) ->
+                firstAs(
+                        requester,
+                        caller -> catalog.register(check.check(), caller.token(), caller.address()),
+                        () -> tokenOf(check).call(token -> catalog.register(check.check(), token, "")));
+            case SyncStep.DropService(String id) ->
+                firstAs(
+                        requester,
+                        caller -> catalog.deregister(id, "", caller.token(), caller.address()),
+                        () -> catalog.deregister(id, "", tokens.ofAgent(), ""));
+            case SyncStep.DropCheck(String id) ->
+                firstAs(
+                                requester,
+                                caller -> catalog.deregister("", id, caller.token(), caller.address()),
+                                () -> dropCheck(id, stored))
+                        .otherwise(cause -> ErrorCode.of(cause) == ErrorCode.CHECK_ALREADY_REMOVED
+                                ? Reply.of(Nothing.INSTANCE)
+                                : Reply.failed(cause));
+            case SyncStep.ReportHealth report ->
+                asOwner(report.service(), token -> catalog.report(report, token))
+                        .map(needsStandIn -> {
+                            stored.reported(report, needsStandIn);
+                            return Nothing.INSTANCE;
+                        });
+        };
+    }
+
+    /** A suspicion was added with the token of the check that it marks, which may be the only valid one. */
+    private Reply<Nothing> dropCheck(String id, RemoteView stored) {
+        HealthCheck row = stored.check(id);
+        Function<String, Reply<Nothing>> drop = token -> catalog.deregister("", id, token, "");
+        LocalCheck suspect = row != null && row.isSuspicion()
+                ? state.saved().check(id.substring(HealthCheck.SUSPICION.length()))
+                : null;
+        Reply<Nothing> dropped = asOwner(row == null ? null : state.saved().service(row.serviceId()), drop);
+        return suspect == null
+                ? dropped
+                : ifDenied(dropped, () -> tokenOf(suspect).call(drop));
+    }
+
+    private <T> Reply<T> asOwner(@Nullable LocalService service, Function<String, Reply<T>> call) {
+        String agentToken = tokens.ofAgent();
+        Reply<T> first = call.apply(agentToken);
+        return service == null || tokenOf(service).current().equals(agentToken)
+                ? first
+                : ifDenied(first, () -> tokenOf(service).call(call));
+    }
+
+    private static Reply<Nothing> firstAs(
+            @Nullable Requester requester, Function<Requester, Reply<Nothing>> call, Supplier<Reply<Nothing>> usual) {
+        return requester == null ? usual.get() : ifDenied(call.apply(requester), usual);
+    }
+
+    private static <T> Reply<T> ifDenied(Reply<T> first, Supplier<Reply<T>> second) {
+        return first.otherwise(cause -> ErrorCode.of(cause).isDenial() ? second.get() : Reply.failed(cause));
+    }
+
+    private RegistrationToken tokenOf(LocalService service) {
+        return RegistrationToken.of(service.token(), service.origin(), tokens);
+    }
+
+    private RegistrationToken tokenOf(LocalCheck check) {
+        return RegistrationToken.of(check.token(), check.origin(), tokens);
     }
 
     private @Nullable Requester requesterOf(SyncStep step, RemoteView stored) {
         Requesters requesters = state.requesters();
         return switch (step) {
-            case SyncStep.PushNode() -> null;
+            case SyncStep.PushNode _, SyncStep.ReportHealth _ -> null;
             case SyncStep.PushService push ->
                 requesters.ofService(push.service().id());
             case SyncStep.DropService(String id) -> requesters.ofService(id);
@@ -130,67 +132,12 @@ record CatalogWriter(CatalogCalls catalog, SyncJournal journal, LocalState state
                 Requester requester = requesters.ofCheck(check.id());
                 // A caller that only reports a status must not lend its token to someone else's definition.
                 yield requester != null
-                                && (requester
-                                                .token()
-                                                .equals(catalog.tokenOf(check).current())
-                                        || differsOnlyInResult(check, stored))
+                                && (requester.token().equals(tokenOf(check).current())
+                                        || CatalogComparison.differInStatusOnly(
+                                                check.check(), stored.check(check.id())))
                         ? requester
                         : null;
             }
         };
-    }
-
-    private static boolean differsOnlyInResult(LocalCheck check, RemoteView stored) {
-        LocalCheck update = statusUpdate(check, stored);
-        return update != null && CatalogComparison.ownFieldsExceptOutput(check.check(), update.check());
-    }
-
-    private static Nothing record(SyncStep step, RemoteView stored) {
-        stored.apply(step);
-        return Nothing.INSTANCE;
-    }
-
-    /**
-     * Returns the catalog's check definition with the local result, or {@code null} unless the catalog has this check
-     * with a different status.
-     */
-    private static @Nullable LocalCheck statusUpdate(LocalCheck local, RemoteView stored) {
-        HealthCheck current = local.check();
-        HealthCheck existing = stored.check(local.id());
-        if (existing == null
-                || !existing.serviceId().equals(current.serviceId())
-                || !storedServiceName(existing, stored).equals(current.serviceName())
-                || existing.status().equals(current.status())) {
-            return null;
-        }
-        return new LocalCheck(existing, local.type(), local.token(), local.origin(), null)
-                .with(current.status(), current.output(), null);
-    }
-
-    /** The catalog's check keeps the former name of a renamed service until the check is written again. */
-    private static String storedServiceName(HealthCheck check, RemoteView stored) {
-        NodeService service = stored.service(check.serviceId());
-        return service == null ? check.serviceName() : service.service();
-    }
-
-    /** A check that the catalog lacks is critical from the start, which says nothing until it has a result. */
-    private static boolean hidesFailure(LocalCheck local, RemoteView stored) {
-        HealthCheck check = local.check();
-        if (!check.isCritical() || !stored.hasOwnService(check.serviceId())) {
-            return false;
-        }
-        HealthCheck existing = stored.check(local.id());
-        return existing != null && existing.serviceId().equals(check.serviceId())
-                ? !existing.isCritical()
-                : local.isMaintenance() || local.criticalSinceNanos() != null;
-    }
-
-    /** If this is rejected too, the check's next retry repeats it. */
-    private Reply<Nothing> withdraw(LocalCheck check, RemoteView stored) {
-        String serviceId = check.check().serviceId();
-        return send(new SyncStep.DropService(serviceId), stored).map(done -> {
-            journal.withdrew(serviceId, check.id());
-            return done;
-        });
     }
 }

@@ -5,7 +5,7 @@ import dev.praetor.agent.local.LocalCheck;
 import dev.praetor.agent.local.RejectedEntry;
 import java.util.Locale;
 
-/** Names the node, a service or a check: the unit that succeeds or fails on its own. */
+/** Names the node, a service, a check or a health report: the unit that succeeds or fails on its own. */
 record Entry(Kind kind, String id) {
 
     static final Entry NODE = new Entry(Kind.NODE, "");
@@ -13,7 +13,9 @@ record Entry(Kind kind, String id) {
     enum Kind {
         NODE,
         SERVICE,
-        CHECK
+        CHECK,
+        /** Its ID is the service's, or empty for the node. */
+        HEALTH
     }
 
     static Entry of(SyncStep step) {
@@ -23,6 +25,7 @@ record Entry(Kind kind, String id) {
             case SyncStep.DropService(String id) -> ofService(id);
             case SyncStep.PushCheck(LocalCheck check) -> ofCheck(check.id());
             case SyncStep.DropCheck(String id) -> ofCheck(id);
+            case SyncStep.ReportHealth report -> ofHealth(report.serviceId());
         };
     }
 
@@ -34,9 +37,15 @@ record Entry(Kind kind, String id) {
         return new Entry(Kind.CHECK, id);
     }
 
+    static Entry ofHealth(String serviceId) {
+        return new Entry(Kind.HEALTH, serviceId);
+    }
+
     /** The node is part of every comparison. */
     boolean isIn(LocalChange change) {
-        return kind == Kind.NODE || (kind == Kind.SERVICE ? change.services() : change.checks()).contains(id);
+        return kind == Kind.NODE
+                || (kind == Kind.HEALTH && id.isEmpty())
+                || (kind == Kind.CHECK ? change.checks() : change.services()).contains(id);
     }
 
     @Override

@@ -51,11 +51,16 @@ final class Reconciler {
     private volatile @Nullable RemovedServices removed;
     private volatile @Nullable RemoteMaintenance maintenance;
     private volatile boolean everRead;
+
+    /** The state at the start, until the view covers what an earlier process has left in the catalog. */
+    private volatile @Nullable LocalSnapshot initial;
+
     private volatile boolean stopped;
 
     Reconciler(
             LocalState local,
             CatalogCalls catalog,
+            CatalogWriter writer,
             DefinitionStore store,
             SyncJournal journal,
             SyncSchedule schedule,
@@ -66,7 +71,7 @@ final class Reconciler {
         this.catalog = catalog;
         this.store = store;
         this.journal = journal;
-        this.writer = new CatalogWriter(catalog, journal, local);
+        this.writer = writer;
         this.schedule = schedule;
         this.backlog = backlog;
         this.rejections = rejections;
@@ -77,6 +82,7 @@ final class Reconciler {
     synchronized void start(List<SentTags> sentTags, RemovedServices removals, RemoteMaintenance orders) {
         removed = removals;
         maintenance = orders;
+        initial = local.saved();
         tags.restore(sentTags, local.snapshot());
     }
 
@@ -140,20 +146,21 @@ final class Reconciler {
 
     /** Records a successful write, and returns the changes to persist. */
     private synchronized List<StoreChange> accepted(SyncStep step) {
-        for (String id : SyncPlan.affectedBy(List.of(step)).checks()) {
-            outputs.settled(id);
-            rejections.forget(Entry.ofCheck(id));
+        if (!(step instanceof SyncStep.ReportHealth)) {
+            for (String id : SyncPlan.affectedBy(List.of(step)).checks()) {
+                outputs.settled(id);
+                rejections.forget(Entry.ofCheck(id));
+            }
         }
         rejections.forget(Entry.of(step));
         return step instanceof SyncStep.PushService push ? tags.sent(push.service()) : List.of();
     }
 
-    /** Omits a rejected deregistration, because no read could ever show that its service is gone. */
-    private List<String> knownServices() {
-        return remote.serviceIds().stream()
-                .filter(remote::hasOwnService)
-                .filter(id -> local.saved().service(id) != null || rejections.of(Entry.ofService(id)) == null)
-                .toList();
+    /** A rejected deregistration is not remembered, because no read could ever show that its entry is gone. */
+    private boolean isWorthRemembering(Entry entry) {
+        LocalSnapshot saved = local.saved();
+        return (entry.kind() == Entry.Kind.SERVICE ? saved.service(entry.id()) : saved.check(entry.id())) != null
+                || rejections.of(entry) == null;
     }
 
     private void persist(List<StoreChange> changes) {
@@ -164,7 +171,7 @@ final class Reconciler {
 
     private String serviceNameOf(SyncStep step) {
         return switch (step) {
-            case SyncStep.PushNode() -> "";
+            case SyncStep.PushNode _, SyncStep.ReportHealth _ -> "";
             case SyncStep.PushService push -> push.service().service().service();
             case SyncStep.PushCheck push -> push.check().check().serviceName();
             case SyncStep.DropService(String id) -> {
@@ -190,6 +197,7 @@ final class Reconciler {
         private volatile boolean hasRead;
         private volatile boolean readDenied;
         private volatile boolean needsFullSync;
+        private volatile boolean wroteNode;
 
         Run(Backlog.Round round, Runnable onEnd) {
             this.round = round;
@@ -232,7 +240,7 @@ final class Reconciler {
                         return;
                     }
                     Objects.requireNonNull(removed).apply(read.removals());
-                    read.view().assumeHidden(knownServices());
+                    read.view().assumeHidden(remote, Reconciler.this::isWorthRemembering);
                     remote = read.view();
                     hasRead = true;
                     everRead = true;
@@ -269,7 +277,11 @@ final class Reconciler {
         }
 
         void compare() {
-            LocalSnapshot snapshot = local.saved();
+            compare(local.saved());
+        }
+
+        private void compare(LocalSnapshot snapshot) {
+            findLeftovers();
             LocalChange change = hasRead || readDenied ? SyncPlan.everything(snapshot, remote) : round.change();
             if (waitsForNode()) {
                 if (failed.containsKey(Entry.NODE)) {
@@ -293,38 +305,68 @@ final class Reconciler {
                 read();
                 return;
             }
-            rejections.forgetIf(entry ->
-                    (hasRead || entry.isIn(change)) && !plan.outOfSync().contains(entry));
+            rejections.forgetIf(entry -> (hasRead || entry.isIn(plan.compared()))
+                    && !plan.outOfSync().contains(entry));
             if (hasRead && failed.isEmpty()) {
                 journal.compared(plan, snapshot);
             }
             write(plan, 0, snapshot);
         }
 
+        private void findLeftovers() {
+            LocalSnapshot started = initial;
+            boolean unreadable =
+                    remote.isFiltered() || (!remote.hasOwnNode() && (wroteNode || rejections.wasDenied(Entry.NODE)));
+            if (started != null && (readDenied || (hasRead && unreadable))) {
+                remote.assumeLeftovers(started);
+                initial = null;
+            } else if (!remote.isPartial()) {
+                initial = null;
+            }
+        }
+
         private void write(SyncPlan plan, int stage, LocalSnapshot snapshot) {
             if (stopped || stage == plan.stages().size()) {
+                plan.waiting().forEach(backlog::add);
                 end();
                 return;
             }
-            new WriteStage(plan.stages().get(stage), (step, done) -> write(step, snapshot, done), anyFailed -> {
-                        if (!anyFailed || stopped) {
+            List<SyncStep> steps = plan.stages().get(stage);
+            new WriteStage(steps, (step, done) -> write(step, snapshot, done), anyFailed -> {
+                        if (anyFailed && !stopped) {
+                            planAfterFailure(plan);
+                        } else if (!stopped && steps.stream().anyMatch(SyncStep.ReportHealth.class::isInstance)) {
+                            // The responses decide the next steps. With a newer snapshot, the round might never end.
+                            guard(() -> compare(snapshot));
+                        } else if (!stopped && steps.getFirst() instanceof SyncStep.PushNode && mayHideLeftovers()) {
+                            wroteNode = true;
+                            guard(() -> read(true));
+                        } else {
                             write(plan, stage + 1, snapshot);
-                            return;
                         }
-                        if (failed.containsValue(Standing.UNSENT)) {
-                            // The remaining writes would probably time out too, and callers need not wait for that.
-                            backlog.add(plan.affected());
-                            round.releaseWaiting();
-                        }
-                        guard(this::compare);
                     })
                     .run();
+        }
+
+        /** Without a token, an unreadable node looks like a missing one, until it is still missing after a write. */
+        private boolean mayHideLeftovers() {
+            LocalSnapshot started = initial;
+            return hasRead && !wroteNode && started != null && !started.checks().isEmpty();
+        }
+
+        private void planAfterFailure(SyncPlan plan) {
+            if (failed.containsValue(Standing.UNSENT)) {
+                // The remaining writes would probably time out too, and callers need not wait for that.
+                backlog.add(plan.affected());
+                round.releaseWaiting();
+            }
+            guard(this::compare);
         }
 
         private void write(SyncStep step, LocalSnapshot snapshot, Consumer<Boolean> done) {
             Entry entry = Entry.of(step);
             boolean repeated = rejections.of(entry) != null;
-            Reply.defer(() -> writer.write(step, remote, repeated)).whenDone(outcome -> {
+            Reply.defer(() -> writer.write(step, remote)).whenDone(outcome -> {
                 if (!Tasks.run(TASK, () -> onWritten(step, snapshot, repeated, outcome))) {
                     failed.put(entry, Standing.UNSENT);
                     needsFullSync = true;
@@ -346,7 +388,7 @@ final class Reconciler {
             }
             journal.failed(step, cause);
             // The write may have been applied, or it may have been planned from an outdated view.
-            if (outage || (!repeated && AclDenial.of(cause) == null)) {
+            if (outage || (!repeated && AclDenial.of(cause) == null && !(step instanceof SyncStep.ReportHealth))) {
                 needsFullSync = true;
             }
             if (!outage) {

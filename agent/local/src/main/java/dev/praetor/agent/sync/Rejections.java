@@ -59,13 +59,16 @@ final class Rejections {
             return switch (step) {
                 case SyncStep.PushService(LocalService service, var _) -> {
                     List<Object> registrations = new ArrayList<>(List.of(service));
-                    local.checksOf(service.id()).forEach(check -> registrations.add(check.type()));
+                    local.checksOf(service.id()).stream()
+                            .filter(check -> !check.check().isSuspicion())
+                            .forEach(check -> registrations.add(check.type()));
                     yield new Attempt(registrations, List.of());
                 }
                 case SyncStep.PushCheck(LocalCheck check) ->
                     new Attempt(
                             List.of(check.type()),
-                            List.of(check.token(), check.check().status(), check.criticalSinceNanos() == null));
+                            List.of(check.token(), check.check().status()));
+                case SyncStep.ReportHealth report -> new Attempt(List.of(), report.summary());
                 default -> new Attempt(List.of(), List.of());
             };
         }
@@ -173,9 +176,11 @@ final class Rejections {
         return last != null && last.code().isDenial();
     }
 
+    /** Omits health reports, which only follow another rejection. */
     synchronized List<RejectedEntry> all() {
-        return rejected.values().stream()
-                .map(Rejection::report)
+        return rejected.entrySet().stream()
+                .filter(each -> each.getKey().kind() != Entry.Kind.HEALTH)
+                .map(each -> each.getValue().report())
                 .sorted(Comparator.comparing(RejectedEntry::description))
                 .toList();
     }

@@ -5,9 +5,12 @@ import dev.praetor.agent.acl.AclObserver;
 import dev.praetor.agent.local.LocalCheck;
 import dev.praetor.agent.local.LocalService;
 import dev.praetor.agent.local.LocalSnapshot;
+import dev.praetor.model.catalog.HealthCheck;
+import dev.praetor.model.catalog.StandIn;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Logs anti-entropy activity, with Consul's messages where it has them. Stateless.
@@ -50,26 +53,14 @@ record SyncJournal(String nodeId, AclObserver observer) {
 
     void failed(SyncStep step, Throwable cause) {
         AclDenial denial = AclDenial.of(cause);
-        if (denial == null) {
+        if (step instanceof SyncStep.ReportHealth) {
+            // The rejection that caused it has been logged, and Consul's servers know no reports.
+            log.atDebug().addKeyValue("error", cause.getMessage()).log("{} failed.", describe(step));
+        } else if (denial == null) {
             log.atWarn().addKeyValue("error", cause.getMessage()).log("{} failed.", describe(step));
         } else {
             blocked(step, denial);
         }
-    }
-
-    void syncedWithAgentToken(String checkId) {
-        log.atWarn()
-                .addKeyValue("check", checkId)
-                .log("Synced check status with the agent token because the check's own token was denied."
-                        + " Register the check again with a valid token");
-    }
-
-    void withdrew(String serviceId, String checkId) {
-        log.atError()
-                .addKeyValue("service", serviceId)
-                .addKeyValue("check", checkId)
-                .log("Removed a failing service from the catalog because the servers reject its check."
-                        + " Run praetor doctor for the reason");
     }
 
     void succeeded(SyncStep step) {
@@ -82,7 +73,13 @@ record SyncJournal(String nodeId, AclObserver observer) {
             case SyncStep.DropService(String id) ->
                 log.atInfo().addKeyValue("service", id).log("Deregistered service");
             case SyncStep.DropCheck(String id) ->
-                log.atInfo().addKeyValue("check", id).log("Deregistered check");
+                log.atLevel(StandIn.isId(id) || id.startsWith(HealthCheck.SUSPICION) ? Level.DEBUG : Level.INFO)
+                        .addKeyValue("check", id)
+                        .log("Deregistered check");
+            case SyncStep.ReportHealth report ->
+                log.atWarn()
+                        .addKeyValue("service", report.serviceId())
+                        .log("Synced only the health of a rejected registration. Run praetor doctor for the reason");
         }
     }
 
@@ -97,6 +94,7 @@ record SyncJournal(String nodeId, AclObserver observer) {
                 blocked("Service deregistration", "service.deregistration", "service", id, denial);
             case SyncStep.DropCheck(String id) ->
                 blocked("Check deregistration", "check.deregistration", "check", id, denial);
+            case SyncStep.ReportHealth _ -> {}
         }
     }
 
@@ -115,6 +113,8 @@ record SyncJournal(String nodeId, AclObserver observer) {
             case SyncStep.PushCheck(LocalCheck check) -> "Syncing check " + check.id();
             case SyncStep.DropService(String id) -> "Deregistering service " + id;
             case SyncStep.DropCheck(String id) -> "Deregistering check " + id;
+            case SyncStep.ReportHealth report ->
+                "Syncing the health of " + (report.service() == null ? "the node" : "service " + report.serviceId());
         };
     }
 }

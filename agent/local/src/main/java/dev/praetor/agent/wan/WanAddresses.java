@@ -61,6 +61,7 @@ public final class WanAddresses {
                                         mapAll(found.nodeServices().services(), WanAddresses::service)),
                                 found.removals(),
                                 found.maintenance(),
+                                found.hidden(),
                                 found.meta());
                     default -> response;
                 };

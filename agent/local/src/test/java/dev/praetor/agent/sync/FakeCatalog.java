@@ -3,6 +3,7 @@ package dev.praetor.agent.sync;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.catalog.HealthCheck;
+import dev.praetor.model.catalog.HealthUpdate;
 import dev.praetor.model.catalog.IndexedHealthChecks;
 import dev.praetor.model.catalog.IndexedNodeServiceList;
 import dev.praetor.model.catalog.MaintenanceOrder;
@@ -38,7 +39,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A fake catalog for one node that responds immediately, and can fail or hold responses on request. Not thread-safe.
+ * A fake catalog for one node that responds immediately, and can fail or hold responses on request. Like Consul's
+ * servers, it knows no health reports. Not thread-safe.
  */
 final class FakeCatalog implements Router {
 
@@ -127,13 +129,14 @@ final class FakeCatalog implements Router {
             leaderReads += stale ? 0 : 1;
             NodeServiceList list = new NodeServiceList(node, filtering ? List.of() : List.copyOf(services.values()));
             return of(new IndexedNodeServiceList(
-                    list, removals.isEmpty() ? null : List.copyOf(removals), List.copyOf(orders), meta));
+                    list, removals.isEmpty() ? null : List.copyOf(removals), List.copyOf(orders), null, meta));
         }
         if (method.equals(HealthMethods.NODE_CHECKS)) {
             return of(new IndexedHealthChecks(filtering ? List.of() : List.copyOf(checks.values()), meta));
         }
         return switch (request) {
             case MaintenanceUpdate update -> onOrderUpdate.apply(update).then(FakeCatalog::of);
+            case HealthUpdate _ -> Reply.failed(RpcException.received("rpc: can't find method " + method.name()));
             case RemovalDoneRequest done -> {
                 removals.removeIf(each -> each.index() == done.index());
                 yield of(Nothing.INSTANCE);

@@ -183,11 +183,10 @@ class RegistrationSyncTest extends SyncFixture {
     }
 
     @Test
-    void maintenanceReturnsAfterARestoreAlthoughTheOperatorsTokenIsGone() {
+    void maintenanceReturnsAfterARestore() {
         call(web("v1", "app", false));
         call(registrar.serviceMaintenance("web", true, "", "operator"));
         call(registrar.nodeMaintenance(true, "", "operator"));
-        catalog.deletedTokens.add("operator");
         catalog.checks.clear();
         antiEntropy.onRestore();
         timers.advance(Duration.ofMillis(10));

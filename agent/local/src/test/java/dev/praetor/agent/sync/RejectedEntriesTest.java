@@ -12,13 +12,12 @@ import dev.praetor.agent.local.RejectedEntry;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.build.Seed;
-import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.NodeBuilder;
-import dev.praetor.model.catalog.NodeServiceBuilder;
 import dev.praetor.model.catalog.RegisterRequest;
 import dev.praetor.state.catalog.CatalogLimits;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -29,7 +28,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Entries fail independently, and the catalog lists no instance without its failures. Time passes only on request. */
+/**
+ * Entries fail independently, also with servers that accept no health reports. {@code HealthReportsTest} covers those that
+ * do. Time passes only on request.
+ */
 class RejectedEntriesTest extends SyncFixture {
 
     private static final String FULL = "State store quota exceeded: 1 GiB";
@@ -45,8 +47,12 @@ class RejectedEntriesTest extends SyncFixture {
     }
 
     private void register(String id, long port) {
+        register(id, port, "p" + port);
+    }
+
+    private void register(String id, long port, String tag) {
         Map<String, ?> check = Map.of("id", id, "ttl", "1h", "status", "passing");
-        Map<String, ?> service = Map.of("name", id, "port", port, "tags", List.of("p" + port), "check", check);
+        Map<String, ?> service = Map.of("name", id, "port", port, "tags", List.of(tag), "check", check);
         assertThat(errorOf(registrar.registerService(ConfiguredDefinitions.service(service), "", Origin.API, false)))
                 .isEmpty();
     }
@@ -137,15 +143,15 @@ class RejectedEntriesTest extends SyncFixture {
     @ParameterizedTest
     @FieldSource("REJECTIONS")
     void aRejectedUpdateDoesNotFreezeTheChecksOfTheStoredService(String error) {
-        rejectBadPort(error);
-        register("web", BAD_PORT);
+        reject(error, request -> request.service() != null);
+        register("web", 80, "new");
         for (String status : List.of("critical", "passing")) {
             report("web", status);
             assertThat(catalog.checks.get("web").status()).isEqualTo(status);
         }
         assertThat(errorOf(registrar.serviceMaintenance("web", true, "", ""))).isEmpty();
         assertThat(catalog.checks).containsKey("_service_maintenance:web");
-        assertThat(catalog.services.get("web").port()).isEqualTo(80);
+        assertThat(catalog.services.get("web").tags()).containsExactly("p80");
     }
 
     @ParameterizedTest
@@ -160,35 +166,20 @@ class RejectedEntriesTest extends SyncFixture {
 
     @ParameterizedTest
     @FieldSource("REJECTIONS")
-    void aFailureThatCannotBeWrittenKeepsTheInstanceOutOfTheCatalog(String error) {
+    void aFailureThatCannotBeWrittenRemovesNothingAndEndsNoDrain(String error) {
+        assertThat(errorOf(registrar.serviceMaintenance("web", true, "", ""))).isEmpty();
         rejectCheck(error, "x");
         addCheck("critical", "");
-        assertThat(catalog.services).as("before the check has a result").containsKey("web");
         report("x", "critical");
-        assertThat(catalog.services).isEmpty();
-        catalog.writes.clear();
+        assertThat(errorOf(registrar.serviceMaintenance("web", false, "", ""))).isEmpty();
         timers.advance(Duration.ofMinutes(10));
-        assertThat(catalog.services).isEmpty();
-        assertThat(catalog.writes).isEmpty();
+        assertThat(catalog.services).containsOnlyKeys("web");
+        assertThat(catalog.checks).containsOnlyKeys("web", "_service_maintenance:web");
 
         catalog.rejection = _ -> "";
         timers.advance(Duration.ofMinutes(1));
+        assertThat(catalog.checks).containsOnlyKeys("web", "x");
         assertThat(catalog.checks.get("x").status()).isEqualTo("critical");
-    }
-
-    @Test
-    void aFullStoreGetsTheStatusOfACheckWhoseNewDefinitionItRejects() {
-        addCheck("passing", "");
-        reject(
-                FULL,
-                request -> request.check() != null && !request.check().notes().isEmpty());
-        String larger = "\"TTL\":\"1h\",\"ServiceID\":\"web\",\"Notes\":\"more\"";
-        assertThat(errorOf(registrar.registerCheck(CheckTypes.definition(larger), "", Origin.API)))
-                .isEmpty();
-        report("x", "critical");
-        assertThat(catalog.checks.get("x"))
-                .extracting(HealthCheck::status, HealthCheck::notes)
-                .containsExactly("critical", "");
     }
 
     @Test
@@ -210,8 +201,12 @@ class RejectedEntriesTest extends SyncFixture {
         addCheck("critical", "other");
         report("x", "critical");
         timers.advance(Duration.ofMinutes(10));
-        assertThat(catalog.checks).containsOnlyKeys("X");
-        assertThat(catalog.services).containsOnlyKeys("X");
+        assertThat(catalog.checks).containsOnlyKeys("X", "web");
+
+        catalog.services.remove("web");
+        catalog.checks.remove("web");
+        timers.advance(Duration.ofMinutes(2));
+        assertThat(catalog.checks).containsOnlyKeys("X", "web");
     }
 
     @ParameterizedTest
@@ -238,32 +233,33 @@ class RejectedEntriesTest extends SyncFixture {
     }
 
     @ParameterizedTest
-    @FieldSource("REJECTIONS")
-    void aRejectedServiceThatTheAgentCannotReadStillGetsItsHealth(String error) {
-        catalog.filtering = true;
-        rejectBadPort(error);
+    @ValueSource(booleans = {true, false})
+    void theOldPortOfARejectedUpdateGetsFailuresButNoSuccesses(boolean unreadable) {
+        catalog.filtering = unreadable;
+        rejectBadPort(FULL);
         register("web", BAD_PORT);
         timers.advance(Duration.ofMinutes(2));
-        for (String status : List.of("critical", "passing")) {
+        for (String status : List.of("critical", "warning", "passing")) {
             report("web", status);
-            assertThat(catalog.checks.get("web").status()).isEqualTo(status);
+            assertThat(catalog.checks.get("web").status()).isEqualTo("critical");
         }
         assertThat(errorOf(registrar.serviceMaintenance("web", true, "", ""))).isEmpty();
         assertThat(catalog.checks).containsKey("_service_maintenance:web");
+
+        catalog.rejection = _ -> "";
+        timers.advance(Duration.ofMinutes(1));
+        assertThat(catalog.services.get("web").port()).isEqualTo(BAD_PORT);
+        assertThat(catalog.checks.get("web").status()).isEqualTo("passing");
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void anUnreadableServiceWithoutAValidTokenIsRemovedWhenItEnds(boolean deregisters) {
+    @Test
+    void anUnreadableServiceWithoutAValidTokenIsRemovedOnlyByItsDeregistration() {
         catalog.filtering = true;
         reject("ACL not found", _ -> true);
         timers.advance(Duration.ofMinutes(5));
+        report("web", "critical");
         assertThat(catalog.services).containsOnlyKeys("web");
-        if (deregisters) {
-            assertThat(errorOf(registrar.deregisterService("web"))).isEmpty();
-        } else {
-            report("web", "critical");
-        }
+        assertThat(errorOf(registrar.deregisterService("web"))).isEmpty();
         assertThat(catalog.services).isEmpty();
     }
 
@@ -284,34 +280,6 @@ class RejectedEntriesTest extends SyncFixture {
         catalog.denyingReads = false;
         timers.advance(Duration.ofSeconds(30));
         assertThat(catalog.services.get("db").port()).isEqualTo(2);
-    }
-
-    @Test
-    void anAgentThatStartsWithADeletedTokenSyncsHealthAndKeepsOverriddenTags() {
-        Map<String, ?> check = Map.of("id", "db", "ttl", "1h", "status", "passing");
-        Map<String, ?> db = Map.of("name", "db", "enable_tag_override", true, "check", check);
-        assertThat(errorOf(registrar.registerService(ConfiguredDefinitions.service(db), "", Origin.API, false)))
-                .isEmpty();
-        antiEntropy.close();
-        catalog.services.put(
-                "db",
-                NodeServiceBuilder.from(catalog.services.get("db"))
-                        .tags(List.of("primary"))
-                        .build());
-        catalog.denyingReads = true;
-        reject("ACL not found", request -> !request.skipNodeUpdate());
-
-        try (AntiEntropy restarted = newAntiEntropy()) {
-            restarted.start(List.of(), registrar::deregisterService, registrar::applyMaintenance);
-            for (String status : List.of("critical", "passing")) {
-                for (String id : List.of("web", "db")) {
-                    report(id, status);
-                    assertThat(catalog.checks.get(id).status()).isEqualTo(status);
-                }
-                timers.advance(Duration.ofMinutes(2));
-            }
-            assertThat(catalog.services.get("db").tags()).containsExactly("primary");
-        }
     }
 
     @Test
@@ -345,6 +313,8 @@ class RejectedEntriesTest extends SyncFixture {
         Random random = new Random(Seed.VALUE);
         for (int step = 0; step < 2_000; step++) {
             String id = "s" + random.nextInt(5);
+            Map<String, String> before = new HashMap<>();
+            catalog.checks.forEach((checkId, check) -> before.put(checkId, check.status()));
             rejectBadPort(REJECTIONS.get(random.nextInt(REJECTIONS.size())));
             if (local.snapshot().service(id) == null || random.nextInt(3) == 0) {
                 register(id, BAD_PORT + random.nextInt(3));
@@ -355,9 +325,11 @@ class RejectedEntriesTest extends SyncFixture {
             }
             timers.advance(Duration.ofSeconds(random.nextInt(3)));
             for (String listed : catalog.services.keySet()) {
+                String status = local.snapshot().check(listed).check().status();
+                boolean moved = local.snapshot().service(listed).service().port() == BAD_PORT;
                 assertThat(catalog.checks.get(listed).status())
                         .as("seed %d, step %d", Seed.VALUE, step)
-                        .isEqualTo(local.snapshot().check(listed).check().status());
+                        .isEqualTo(moved && before.getOrDefault(listed, "").equals("critical") ? "critical" : status);
             }
             assertThat(antiEntropy.rejected())
                     .extracting(RejectedEntry::serviceName)

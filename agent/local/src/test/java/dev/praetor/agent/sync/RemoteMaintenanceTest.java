@@ -9,7 +9,6 @@ import dev.praetor.base.reply.PendingReply;
 import dev.praetor.model.catalog.MaintenanceOrder;
 import dev.praetor.model.maintenance.MaintenanceChecks;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -101,17 +100,5 @@ class RemoteMaintenanceTest extends SyncFixture {
         assertThat(steps).containsExactly("claim", "decline");
         assertThat(local.snapshot().checks()).isEmpty();
         assertThat(catalog.checks).isEmpty();
-    }
-
-    @Test
-    void repairsTheCatalogWithTheServicesToken() {
-        order("web");
-        writeAsLeader();
-        claim.succeed(true);
-        catalog.checks.clear();
-        catalog.deletedTokens.add("");
-        timers.advance(Duration.ofMinutes(2));
-        assertThat(catalog.checks).containsOnlyKeys(CHECK);
-        assertThat(catalog.tokens).endsWith("", "own");
     }
 }

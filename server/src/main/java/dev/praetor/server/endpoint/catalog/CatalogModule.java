@@ -26,6 +26,7 @@ public record CatalogModule(MaintenanceOrders maintenance) implements ServerModu
                 new CatalogRegister(
                         proposals, new VirtualIpActivation(context), context.agentlessReserved(), context.members()));
         registry.method(CatalogMethods.DEREGISTER, new CatalogDeregister(proposals));
+        registry.method(CatalogMethods.HEALTH_UPDATE, new CatalogHealthUpdate(proposals));
         registry.method(
                 CatalogMethods.LIST_DATACENTERS, new CatalogListDatacenters(context.pools(), context.datacenter()));
         registry.method(CatalogMethods.LIST_NODES, new CatalogListNodes(watches, sorter));

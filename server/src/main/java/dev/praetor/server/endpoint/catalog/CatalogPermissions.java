@@ -112,7 +112,7 @@ final class CatalogPermissions {
         if (!request.checkId().isEmpty()) {
             HealthCheck check = CatalogReads.check(state, request.node(), request.checkId());
             if (check == null) {
-                throw new RpcException("Unknown check ID '" + request.checkId() + "'");
+                throw new RpcException(ErrorCode.CHECK_ALREADY_REMOVED, "Unknown check ID '" + request.checkId() + "'");
             }
             if (!check.serviceId().isEmpty()) {
                 permissions.require(Resource.SERVICE, Access.WRITE, stored.serviceOf(check));
