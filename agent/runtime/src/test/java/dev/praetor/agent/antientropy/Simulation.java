@@ -292,6 +292,10 @@ final class Simulation implements AutoCloseable {
                 boolean fromServers = id.equals(HealthCheck.SERF_HEALTH) || id.startsWith("_unsynced:");
                 require(fromServers || agent.state().check(id) != null, "check " + id + " was removed, but remains");
             }
+            for (String id : rows.keySet()) {
+                boolean fromServers = id.equals(HealthCheck.SERF_HEALTH) || id.startsWith("_unsynced:");
+                require(fromServers || agent.state().check(id) != null, "check " + id + " was removed, but remains");
+            }
         }
         if (retried) {
             accepted.addAll(stored.keySet());
