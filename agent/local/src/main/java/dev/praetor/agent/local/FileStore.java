@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -31,8 +32,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Stores definitions in the data directory, one file each, named by the SHA-256 of the ID: {@code services/},
  * {@code checks/} and {@code checks/state/} (config.md 8.3). The format is Consul's, so Praetor can take over a Consul
- * agent's data directory. {@code services/tags/} and {@code assigned-ports.json} are specific to Praetor, and Consul
- * ignores them. A single virtual thread performs all writes in order.
+ * agent's data directory. {@code services/tags/}, {@code check-owners/} and {@code assigned-ports.json} are specific to
+ * Praetor, and Consul ignores them. A single virtual thread performs all writes in order.
  */
 public final class FileStore implements DefinitionStore, AutoCloseable {
 
@@ -42,6 +43,7 @@ public final class FileStore implements DefinitionStore, AutoCloseable {
     private final Path checks;
     private final Path states;
     private final Path sentTags;
+    private final Path owners;
     private final Path ports;
 
     /** The files that are in effect but could not be written, and are tried again. Confined to the writer thread. */
@@ -55,6 +57,7 @@ public final class FileStore implements DefinitionStore, AutoCloseable {
         checks = dataDirectory.resolve("checks");
         states = checks.resolve("state");
         sentTags = services.resolve("tags");
+        owners = dataDirectory.resolve("check-owners");
         ports = dataDirectory.resolve("assigned-ports.json");
     }
 
@@ -127,19 +130,48 @@ public final class FileStore implements DefinitionStore, AutoCloseable {
                 writeOrRetry(
                         checks.resolve(PrivateFiles.nameOf(check.id())),
                         JsonWriter.encode(PersistedCheck.of(check), PersistedCheckCodec.INSTANCE));
-            case StoreChange.PutCheck(LocalCheck check) ->
+            case StoreChange.PutCheck(LocalCheck check) -> {
                 put(checks, check.id(), PersistedCheck.of(check), PersistedCheckCodec.INSTANCE);
+                putOwner(check);
+            }
             case StoreChange.DropCheck(String id) -> {
-                drop(checks, id);
+                dropCheck(id);
                 drop(states, id);
             }
-            case StoreChange.DropCheckDefinition(String id) -> drop(checks, id);
+            case StoreChange.DropCheckDefinition(String id) -> dropCheck(id);
             case StoreChange.PutState(CheckState state) -> putState(state);
             case StoreChange.PutSentTags(SentTags tags) ->
                 put(sentTags, tags.serviceId(), tags, SentTagsCodec.INSTANCE);
             case StoreChange.DropSentTags(String serviceId) -> drop(sentTags, serviceId);
             case StoreChange.PutPorts(AssignedPorts assigned) ->
                 writeOrRetry(ports, JsonWriter.encode(assigned, AssignedPortsCodec.INSTANCE));
+        }
+    }
+
+    /** The check works without this file, and the next start tries again. */
+    private void putOwner(LocalCheck check) {
+        if (!DamagedChecks.needsOwner(check)) {
+            return;
+        }
+        Path file = owners.resolve(PrivateFiles.nameOf(check.id()));
+        byte[] content =
+                JsonWriter.encode(new CheckOwner(check.id(), check.check().serviceId()), CheckOwnerCodec.INSTANCE);
+        try {
+            if (!Files.exists(file) || !Arrays.equals(Files.readAllBytes(file), content)) {
+                PrivateFiles.write(file, content);
+            }
+        } catch (IOException cause) {
+            log.atWarn()
+                    .addKeyValue("file", file)
+                    .addKeyValue("error", FileErrors.reason(cause))
+                    .log("failed to save the owner of a check");
+        }
+    }
+
+    private void dropCheck(String id) throws IOException {
+        drop(checks, id);
+        if (Files.exists(owners.resolve(PrivateFiles.nameOf(id)))) {
+            drop(owners, id);
         }
     }
 
@@ -162,6 +194,14 @@ public final class FileStore implements DefinitionStore, AutoCloseable {
         List<LocalCheck> loadedChecks = new ArrayList<>();
         Set<String> damagedChecks =
                 read(checks, PersistedCheckCodec.INSTANCE, "check", file -> loadedChecks.add(file.toLocal()));
+        // Consul and earlier releases save no owners.
+        loadedChecks.forEach(this::putOwner);
+        List<CheckOwner> damagedOwners = new ArrayList<>();
+        for (String name : damagedChecks) {
+            if (Files.exists(owners.resolve(name))) {
+                boolean _ = readOne(owners.resolve(name), CheckOwnerCodec.INSTANCE, "check owner", damagedOwners::add);
+            }
+        }
         List<CheckState> loadedStates = new ArrayList<>();
         read(states, CheckStateCodec.INSTANCE, "check state", loadedStates::add);
         List<SentTags> loadedTags = new ArrayList<>();
@@ -169,7 +209,14 @@ public final class FileStore implements DefinitionStore, AutoCloseable {
         Map<String, Long> registered = new HashMap<>();
         loadedServices.forEach(service -> registered.put(service.id(), writtenMillis(service.id())));
         return new StoredDefinitions(
-                loadedServices, loadedChecks, loadedStates, loadedTags, registered, loadPorts(), damagedChecks);
+                loadedServices,
+                loadedChecks,
+                loadedStates,
+                loadedTags,
+                registered,
+                loadPorts(),
+                damagedChecks,
+                damagedOwners);
     }
 
     private AssignedPorts loadPorts() {
@@ -217,7 +264,7 @@ public final class FileStore implements DefinitionStore, AutoCloseable {
      * would report a broken service as passing.
      */
     private void reportUnreadable(Path path, IOException cause) {
-        if (!path.startsWith(states) && !path.startsWith(sentTags)) {
+        if (!path.startsWith(states) && !path.startsWith(sentTags) && !path.startsWith(owners)) {
             throw new UncheckedIOException(
                     "Failed to read " + path + ": " + FileErrors.reason(cause)
                             + ". Make it readable, or delete it and register the affected service or check again",

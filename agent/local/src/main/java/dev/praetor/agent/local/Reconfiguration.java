@@ -22,7 +22,7 @@ final class Reconfiguration {
     private Reconfiguration() {}
 
     /**
-     * Returns the resulting state. If definitions share an ID, the last wins.
+     * Returns the resulting state. If definitions share an ID, the last wins, but see {@link SharedCheckIds}.
      *
      * @param checks each belongs to the node, to one of {@code services} or to a service registered through the API
      */
@@ -32,15 +32,14 @@ final class Reconfiguration {
         Map<String, LocalCheck> wantedChecks = new LinkedHashMap<>();
         for (Registration registration : services) {
             wantedServices.put(registration.service().id(), registration.service());
-            registration.checks().forEach(check -> wantedChecks.put(check.id(), check));
+            registration.checks().forEach(check -> want(wantedChecks, check));
         }
         for (CheckDefinition definition : checks) {
             LocalService owner =
                     wantedServices.getOrDefault(definition.serviceId(), before.service(definition.serviceId()));
             HealthCheck check =
                     Conversions.check(node, definition, owner == null ? null : owner.service(), Origin.CONFIG);
-            wantedChecks.put(
-                    check.checkId(), new LocalCheck(check, definition.type(), definition.token(), Origin.CONFIG, null));
+            want(wantedChecks, new LocalCheck(check, definition.type(), definition.token(), Origin.CONFIG, null));
         }
         LocalSnapshot next = before;
         for (LocalService service : before.services().values()) {
@@ -54,18 +53,25 @@ final class Reconfiguration {
                 next = next.with(service.replacing(existing));
             }
         }
-        for (LocalCheck check : before.checks().values()) {
+        for (LocalCheck check : wantedChecks.values()) {
+            LocalCheck existing = next.check(check.id());
+            if (existing == null || !isSame(existing, check)) {
+                next = SharedCheckIds.add(next, check, next);
+            }
+        }
+        for (LocalCheck check : next.checks().values()) {
             if (check.origin() == Origin.CONFIG && !wantedChecks.containsKey(check.id())) {
                 next = next.withoutCheck(check.id());
             }
         }
-        for (LocalCheck check : wantedChecks.values()) {
-            LocalCheck existing = before.check(check.id());
-            if (existing == null || !isSame(existing, check)) {
-                next = next.with(check.replacing(existing));
-            }
-        }
         return next;
+    }
+
+    private static void want(Map<String, LocalCheck> wanted, LocalCheck check) {
+        LocalCheck holder = wanted.put(check.id(), check);
+        if (holder != null && SharedCheckIds.isDisplaced(holder, check)) {
+            want(wanted, SharedCheckIds.renamed(holder));
+        }
     }
 
     private static boolean isSame(LocalService existing, LocalService desired) {

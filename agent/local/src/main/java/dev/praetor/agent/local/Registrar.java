@@ -119,7 +119,7 @@ public final class Registrar {
         if (origin == Origin.API) {
             LocalQuota.PROCESS.requireRoom(state.snapshot(), check);
         }
-        return register(snapshot -> snapshot.with(check.replacing(snapshot.check(check.id()))));
+        return register(snapshot -> SharedCheckIds.add(snapshot, check, snapshot));
     }
 
     /** Removes a service with its checks and its sidecar; {@code null} when there is none with that ID. */

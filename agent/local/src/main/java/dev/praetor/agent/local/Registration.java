@@ -67,7 +67,7 @@ record Registration(LocalService service, List<LocalCheck> checks) {
         LocalSnapshot next = replaceExistingChecks ? state.withoutServiceAndChecks(service.id()) : state;
         next = next.with(service.replacing(state.service(service.id())));
         for (LocalCheck check : checks) {
-            next = next.with(check.replacing(state.check(check.id())));
+            next = SharedCheckIds.add(next, check, state);
         }
         return next;
     }

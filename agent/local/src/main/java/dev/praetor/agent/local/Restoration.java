@@ -66,7 +66,14 @@ final class Restoration {
             }
         }
         for (LocalCheck check : stored.checks()) {
-            if (configured.check(check.id()) != null) {
+            LocalCheck successor = configured.check(check.id());
+            if (successor != null) {
+                if (SharedCheckIds.isDisplaced(check, successor) && !next.lacksServiceOf(check)) {
+                    LocalCheck kept =
+                            withInitialStatus(SharedCheckIds.renamed(check)).onNode(node);
+                    outdated.add(new StoreChange.PutCheck(kept));
+                    next = next.with(kept);
+                }
                 outdated.add(new StoreChange.DropCheckDefinition(check.id()));
             } else if (next.lacksServiceOf(check)) {
                 outdated.add(new StoreChange.DropCheck(check.id()));
@@ -75,7 +82,7 @@ final class Restoration {
                 next = next.with(withPort(withInitialStatus(check).onNode(node)));
             }
         }
-        for (LocalCheck check : DamagedChecks.placeholders(node, next, stored.damagedChecks())) {
+        for (LocalCheck check : DamagedChecks.placeholders(node, next, stored)) {
             placeholders.add(check.id());
             next = next.with(check);
         }

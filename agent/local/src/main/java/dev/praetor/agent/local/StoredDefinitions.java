@@ -9,6 +9,7 @@ import java.util.Set;
  *
  * @param registeredMillis the wall clock time of each service's last registration, where known
  * @param damagedChecks the names of the check files that could not be decoded
+ * @param damagedOwners identifies those of them that have a custom ID
  */
 public record StoredDefinitions(
         List<LocalService> services,
@@ -17,7 +18,8 @@ public record StoredDefinitions(
         List<SentTags> sentTags,
         Map<String, Long> registeredMillis,
         AssignedPorts ports,
-        Set<String> damagedChecks) {
+        Set<String> damagedChecks,
+        List<CheckOwner> damagedOwners) {
 
     public StoredDefinitions {
         services = List.copyOf(services);
@@ -26,14 +28,16 @@ public record StoredDefinitions(
         sentTags = List.copyOf(sentTags);
         registeredMillis = Map.copyOf(registeredMillis);
         damagedChecks = Set.copyOf(damagedChecks);
+        damagedOwners = List.copyOf(damagedOwners);
     }
 
     public StoredDefinitions(
             List<LocalService> services, List<LocalCheck> checks, List<CheckState> states, List<SentTags> sentTags) {
-        this(services, checks, states, sentTags, Map.of(), AssignedPorts.NONE, Set.of());
+        this(services, checks, states, sentTags, Map.of(), AssignedPorts.NONE, Set.of(), List.of());
     }
 
     public StoredDefinitions withPorts(AssignedPorts others) {
-        return new StoredDefinitions(services, checks, states, sentTags, registeredMillis, others, damagedChecks);
+        return new StoredDefinitions(
+                services, checks, states, sentTags, registeredMillis, others, damagedChecks, damagedOwners);
     }
 }

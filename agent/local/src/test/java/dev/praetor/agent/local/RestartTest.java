@@ -150,6 +150,39 @@ class RestartTest {
     }
 
     @Test
+    void aDamagedCheckWithACustomIdIsCritical() throws Exception {
+        restart(List.of());
+        register("{\"Name\":\"web\",\"Check\":{\"CheckID\":\"alive\",\"TTL\":\"1h\",\"Status\":\"passing\"}}");
+        // An earlier release saved no owner.
+        Files.delete(directory.resolve("check-owners").resolve(PrivateFiles.nameOf("alive")));
+        restart(List.of());
+        registrar
+                .registerCheck(CheckTypes.definition("\"TTL\":\"1h\""), "", Origin.API)
+                .await();
+        damage("alive", "x");
+        restart(List.of());
+        assertThat(state.snapshot().checks().values())
+                .map(each -> each.id() + " " + each.check().serviceId() + " "
+                        + each.check().status())
+                .containsExactly("alive web critical", "x  critical");
+
+        registrar.deregisterService("web").await();
+        registrar.deregisterCheck("x").await();
+        assertThat(directory.resolve("check-owners")).isEmptyDirectory();
+    }
+
+    @Test
+    void aServiceKeepsItsCheckWhenAFileTakesItsIdAtTheStart() throws Exception {
+        restart(List.of());
+        register("{\"Name\":\"web\",\"Check\":{\"CheckID\":\"x\",\"TTL\":\"1h\"}}");
+        for (int start = 0; start < 2; start++) {
+            restart(List.of(), CheckTypes.definition("\"TTL\":\"1h\""));
+            assertThat(state.snapshot().checksOf("web")).map(LocalCheck::id).containsExactly("service:web:shared:x");
+            assertThat(state.snapshot().checksOf("")).map(LocalCheck::id).containsExactly("x");
+        }
+    }
+
+    @Test
     void maintenanceSurvivesADamagedFileUntilItIsDisabled() throws Exception {
         List<ServiceDefinition> services = List.of(ConfiguredDefinitions.service(Map.of("name", "web")));
         restart(services);

@@ -7,12 +7,14 @@ import dev.praetor.agent.definition.ServiceDefinition;
 import dev.praetor.check.CheckDefinition;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class SharedCheckIdsTest {
 
-    private static final String WARNING = "The check ID \"health\" is used twice, so the service \"a\" loses this check"
-            + " to the service \"b\" and may pass although it is down. Give each check its own ID.";
+    private static final String WARNING =
+            "The check ID \"health\" is used twice, so the service \"b\" gets it, and the check"
+                    + " of the service \"a\" becomes \"service:a:shared:health\". Give each check its own ID.";
 
     private static ServiceDefinition service(String name, String checkId) {
         return ConfiguredDefinitions.service(Map.of("name", name, "check", Map.of("id", checkId, "ttl", "1h")));
@@ -26,6 +28,46 @@ class SharedCheckIdsTest {
         return Registration.of("n", service, "", Origin.API, SidecarSettings.DEFAULTS, _ -> 0)
                 .getFirst()
                 .addTo(state, false);
+    }
+
+    /** Returns each check as {@code ID SERVICE STATUS}. */
+    private static List<String> checks(LocalSnapshot state) {
+        return state.checks().values().stream()
+                .map(each -> each.id() + " " + each.check().serviceId() + " "
+                        + each.check().status())
+                .toList();
+    }
+
+    private static LocalSnapshot pass(LocalSnapshot state, String checkId) {
+        return state.with(state.check(checkId).with("passing", "", null));
+    }
+
+    private static LocalSnapshot configure(LocalSnapshot state, String... names) {
+        List<Registration> services = Stream.of(names)
+                .flatMap(name ->
+                        Registration.of(
+                                "n", service(name, "health"), "", Origin.CONFIG, SidecarSettings.DEFAULTS, _ -> 0)
+                                .stream())
+                .toList();
+        return Reconfiguration.apply("n", state, services, List.of());
+    }
+
+    @Test
+    void eachServiceKeepsItsOwnCheckAndResult() {
+        LocalSnapshot state = pass(register(LocalSnapshot.EMPTY, service("a", "health")), "health");
+        state = register(state, service("b", "health"));
+        assertThat(checks(state)).containsExactly("health b critical", "service:a:shared:health a passing");
+        state = register(state, service("a", "health"));
+        assertThat(checks(state)).containsExactly("health a passing", "service:b:shared:health b critical");
+    }
+
+    @Test
+    void configuredServicesKeepTheirChecksAcrossReloads() {
+        LocalSnapshot state = configure(pass(configure(LocalSnapshot.EMPTY, "a"), "health"), "a", "b");
+        assertThat(checks(state)).containsExactly("health b critical", "service:a:shared:health a passing");
+        assertThat(configure(state, "a", "b")).isSameAs(state);
+        assertThat(checks(configure(state, "a"))).containsExactly("health a passing");
+        assertThat(checks(configure(state, "b"))).containsExactly("health b critical");
     }
 
     @Test
