@@ -38,7 +38,10 @@ final class AppendProcessor extends NodeRequestProcessor<AppendEntriesRequest> {
     @Override
     protected @Nullable Message processRequest0(
             RaftServerService service, AppendEntriesRequest request, RpcRequestClosure done) {
-        backlog.observe(request.getTerm(), request.getPrevLogIndex(), request.getCommittedIndex());
+        // A deposed leader may lack entries that this member applied before its restart.
+        if (request.getTerm() >= term.getAsLong()) {
+            backlog.observe(request.getTerm(), request.getPrevLogIndex(), request.getCommittedIndex());
+        }
         return service.handleAppendEntriesRequest(request, done);
     }
 
