@@ -122,7 +122,8 @@ public final class Key<T> {
      * @param stored the stored bytes
      * @param value the new value
      * @return the encoded bytes
-     * @throws UnreadableException if the stored document is invalid
+     * @throws UnreadableException if the stored document is invalid, or if it is unclear which list element owns a field
+     *     that the type does not declare
      */
     public byte[] edit(byte[] stored, T value) {
         if (document == null) {

@@ -34,7 +34,7 @@ public final class DocumentEditor {
     /**
      * Returns a document with an update to its root object or list.
      *
-     * @throws JsonException if the document is invalid
+     * @throws JsonException if the document is invalid, or if it is unclear which list element owns an unknown field
      */
     public static String edit(String stored, Update update) {
         if (stored.startsWith(Composite.BYTE_ORDER_MARK)) {
@@ -144,20 +144,26 @@ public final class DocumentEditor {
             return List.of();
         }
         List<Member> members = layout.of(list.tree());
-        int[] origins = ElementMatcher.origins(
+        ElementMatcher matches = ElementMatcher.of(
                 members.stream()
                         .map(member -> elements.get(0).normalize(member.tree()))
                         .toList(),
                 elements.stream().map(Update::tree).toList());
         List<Part> parts = new ArrayList<>();
-        for (int i = 0; i < origins.length; i++) {
+        for (int i = 0; i < elements.size(); i++) {
             Update element = elements.get(i);
+            int origin = matches.origin(i);
+            if (matches.isGuess(i) && element.omitsFieldsOf(members.get(origin).tree())) {
+                throw new JsonException("cannot tell whether element " + i + " of the list \"" + list.name()
+                        + "\" edits or replaces the stored element " + origin + ", which has fields that the record"
+                        + " lacks. Declare an id or those fields, or remove and add the element in two updates");
+            }
             parts.add(new Part(
-                    origins[i],
-                    origins[i] == ElementMatcher.NONE
+                    origin,
+                    origin == ElementMatcher.NONE
                             ? (isBlock(list) ? "- " : "")
                                     + newValue(element, members.get(0).tree())
-                            : member(members.get(origins[i]), element)));
+                            : member(members.get(origin), element)));
         }
         return List.copyOf(parts);
     }

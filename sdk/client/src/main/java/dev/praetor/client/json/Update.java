@@ -132,4 +132,18 @@ public record Update(
         });
         return spelled;
     }
+
+    /** Whether a stored value has fields, at any depth, that the application has not seen. */
+    boolean omitsFieldsOf(@Nullable Object stored) {
+        if (stored instanceof List<?> list) {
+            return !elements.isEmpty() && list.stream().anyMatch(elements.get(0)::omitsFieldsOf);
+        }
+        Map<?, ?> unseen = new LinkedHashMap<>(Fields.of(stored).tree());
+        for (Map.Entry<String, Update> field : fields.entrySet()) {
+            if (field.getValue().omitsFieldsOf(unseen.remove(storedName(unseen.keySet(), field.getKey())))) {
+                return true;
+            }
+        }
+        return partial && !unseen.isEmpty();
+    }
 }

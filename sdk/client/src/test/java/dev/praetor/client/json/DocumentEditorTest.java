@@ -2,6 +2,7 @@ package dev.praetor.client.json;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.praetor.build.Seed;
 import dev.praetor.client.Key;
@@ -123,6 +124,27 @@ final class DocumentEditorTest {
         Backends swapped = new Backends(List.of(new Backend(0, "idle", "blue"), new Backend(9, "live", "green")));
         assertThat(edit(document.formatted(9, "live", 0, "idle"), Backends.class, old -> swapped))
                 .isEqualTo(document.formatted(0, "idle", 9, "live"));
+    }
+
+    record User(String id, String role) {}
+
+    record Team(List<User> users) {}
+
+    @Test
+    void anElementWithAnotherIdInheritsNothing() {
+        String stored = json("{'users':[{'id':'u1','role':'dev','admin':true},{'id':'u2','role':'ops','x':1}]}");
+        Team replaced = new Team(List.of(new User("u3", "dev"), new User("u2", "qa")));
+        assertThat(edit(stored, Team.class, old -> replaced))
+                .isEqualTo(json("{'users':[{'id':'u3','role':'dev'},{'id':'u2','role':'qa','x':1}]}"));
+    }
+
+    @Test
+    void aPossibleReplacementFailsOnlyIfUnknownFieldsAreAtStake() {
+        UnaryOperator<Hosts> replace = old -> new Hosts(List.of(new Host("b", 1)), old.zones, old.tags);
+        assertThatThrownBy(() -> edit(json("{'hosts':[{'host_name':'a','port':1,'x':'A'}]}"), Hosts.class, replace))
+                .hasMessageContaining("cannot tell whether element 0 of the list \"hosts\" edits or replaces");
+        assertThat(edit(json("{'hosts':[{'host_name':'a','port':1}]}"), Hosts.class, replace))
+                .isEqualTo(json("{'hosts':[{'host_name':'b','port':1}]}"));
     }
 
     @Test
