@@ -23,10 +23,15 @@ public final class AgentTokens {
     private static final Logger log = LoggerFactory.getLogger("agent");
 
     private final @Nullable Path dataDirectory;
+
+    @GuardedBy("this")
+    private final Map<AgentToken, String> lastConfigured = new EnumMap<>(AgentToken.class);
+
     private volatile Map<AgentToken, StoredToken> tokensByKind = Map.of();
 
     private volatile @Nullable TokenFile file;
 
+    private volatile boolean isDefaultSaved;
     private volatile String enrolled = "";
     private volatile boolean enrolledForDns;
     private volatile Runnable changed = () -> {};
@@ -60,8 +65,8 @@ public final class AgentTokens {
     }
 
     /**
-     * Loads the configured tokens at startup and on each reload. Tokens set through the API are dropped unless
-     * persisted. Persisted tokens take precedence over configured tokens.
+     * Loads the configured tokens at startup and on each reload. A token from the API stays until its
+     * configured value changes. Persisted tokens take precedence over configured tokens.
      */
     public void load(Settings settings) {
         List<String> before;
@@ -71,12 +76,22 @@ public final class AgentTokens {
                     ? TokenFile.in(dataDirectory)
                     : null;
             Map<AgentToken, String> persisted = file == null ? Map.of() : file.read();
+            isDefaultSaved = persisted.containsKey(AgentToken.DEFAULT);
             Map<AgentToken, StoredToken> updated = new EnumMap<>(AgentToken.class);
             for (AgentToken each : AgentToken.values()) {
                 String configured = settings.get(key(each));
                 String fromApi = persisted.get(each);
-                updated.put(
-                        each, fromApi == null ? new StoredToken(configured, false) : new StoredToken(fromApi, true));
+                StoredToken current = tokensByKind.get(each);
+                boolean isUnchanged = configured.equals(lastConfigured.put(each, configured));
+                if (fromApi != null) {
+                    updated.put(each, new StoredToken(fromApi, true));
+                } else {
+                    updated.put(
+                            each,
+                            current != null && !current.secret().isEmpty() && isUnchanged
+                                    ? current
+                                    : new StoredToken(configured, false));
+                }
                 if (fromApi != null && !configured.isEmpty()) {
                     log.warn(
                             "\"{}\" token present in both the configuration and persisted token store, using the"
@@ -171,6 +186,7 @@ public final class AgentTokens {
             }
         });
         target.write(fromApi);
+        isDefaultSaved = fromApi.containsKey(AgentToken.DEFAULT);
     }
 
     /** Returns the token that was set for one purpose, or an empty string. Never falls back to another token. */
@@ -189,10 +205,10 @@ public final class AgentTokens {
         return secret(AgentToken.DEFAULT);
     }
 
-    /** Returns the default token if a reload or restart would drop it, and otherwise an empty string. */
+    /** Returns the default token if a restart would drop it, and otherwise an empty string. */
     public String transientDefault() {
         StoredToken token = tokensByKind.get(AgentToken.DEFAULT);
-        return token != null && token.fromApi() && file == null ? token.secret() : "";
+        return token != null && token.fromApi() && !isDefaultSaved ? token.secret() : "";
     }
 
     /** Returns the token for the agent's internal operations. */

@@ -91,9 +91,11 @@ class AgentTokensTest {
     }
 
     @Test
-    void reloadRestoresConfiguredTokensWithoutPersistence() throws IOException {
+    void reloadReplacesAnUnsavedTokenOnlyIfTheConfiguredOneChanges() throws IOException {
         AgentTokens tokens = loadTokens(false);
         tokens.set(AgentToken.DEFAULT, "set");
+        tokens.load(acl(false, "standard"));
+        assertThat(tokens.ofRequests()).isEqualTo("set");
         tokens.load(acl(false, "changed"));
         assertThat(tokens.ofRequests()).isEqualTo("changed");
         assertThat(file()).doesNotExist();
@@ -140,6 +142,8 @@ class AgentTokensTest {
         tokens.set(AgentToken.AGENT, "own");
         assertThat(notified).hasValue(1);
         tokens.load(acl(false, "standard"));
+        assertThat(notified).hasValue(1);
+        tokens.load(acl(false, "changed"));
         assertThat(notified).hasValue(2);
     }
 

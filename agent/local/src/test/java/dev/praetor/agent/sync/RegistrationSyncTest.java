@@ -6,6 +6,7 @@ import dev.praetor.agent.acl.AgentToken;
 import dev.praetor.agent.check.CheckFactory;
 import dev.praetor.agent.check.RunningChecks;
 import dev.praetor.agent.config.Settings;
+import dev.praetor.agent.config.key.AclKeys;
 import dev.praetor.agent.definition.ConfiguredDefinitions;
 import dev.praetor.agent.local.AssignedPorts;
 import dev.praetor.agent.local.CheckTypes;
@@ -127,7 +128,7 @@ class RegistrationSyncTest extends SyncFixture {
     void keepsSyncingAfterAReloadHasDroppedTheDefaultToken() throws IOException {
         tokens.set(AgentToken.DEFAULT, "unsaved");
         registerWithCheck(tokens.transientDefault());
-        tokens.load(Settings.DEFAULTS);
+        tokens.load(Settings.DEFAULTS.with(AclKeys.DEFAULT_TOKEN, "configured"));
         assertThat(tokens.transientDefault()).isEmpty();
         report("critical");
         assertThat(catalog.writes).containsExactly("+check x critical");
