@@ -29,6 +29,7 @@ class LockDelayTrackerTest {
 
     private final TestServer server = new TestServer();
     private final LockDelayTracker tracker = new LockDelayTracker(server.clock, server.timers);
+    private StateSnapshot held = state();
 
     @AfterEach
     void close() {
@@ -36,7 +37,7 @@ class LockDelayTrackerTest {
     }
 
     @Test
-    void raftSnapshotsStartAndKeepDelaysButARestoreEndsThem() {
+    void raftSnapshotsStartDelaysAndNeitherTheyNorARestoreEndThem() {
         Command destroy = loseLockUnnoticed();
         tracker.loadLockDelays(Map.of(KEY, DELAY));
         tracker.replaced(state());
@@ -48,7 +49,16 @@ class LockDelayTrackerTest {
         tracker.saveLockDelays(saved);
         assertThat(saved).isEqualTo(Map.of(KEY, DELAY.minusSeconds(5)));
         tracker.restored(state(), destroy);
+        assertThat(tracker.remaining(KEY)).isEqualTo(DELAY.minusSeconds(5));
+    }
+
+    @Test
+    void aRestoreStartsTheDelayOnlyIfItRemovesTheHolder() {
+        Command command = loseLockUnnoticed();
+        tracker.restored(held, command);
         assertThat(tracker.remaining(KEY)).isZero();
+        tracker.restored(state(), command);
+        assertThat(tracker.remaining(KEY)).isEqualTo(DELAY);
     }
 
     @Test
@@ -65,7 +75,8 @@ class LockDelayTrackerTest {
         String id = server.call(
                 SessionMethods.APPLY, new SessionRequest("", "create", session.build(), TestServer.NO_TOKEN));
         server.key("lock", "k", "", id);
-        tracker.committed(state(), ChangeSet.EMPTY);
+        held = state();
+        tracker.committed(held, ChangeSet.EMPTY);
         SessionRequest destroy =
                 new SessionRequest("", "destroy", session.id(id).build(), TestServer.NO_TOKEN);
         server.call(SessionMethods.APPLY, destroy);

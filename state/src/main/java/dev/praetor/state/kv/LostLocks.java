@@ -4,8 +4,12 @@ import dev.praetor.base.Bytes;
 import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.session.Session;
 import dev.praetor.state.ChangeSet;
+import dev.praetor.state.session.SessionTables;
 import dev.praetor.state.table.Change;
+import dev.praetor.state.table.KeyBuilder;
 import dev.praetor.state.table.Names;
+import dev.praetor.state.table.StateReader;
+import dev.praetor.state.tree.Cursor;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -35,6 +39,27 @@ public final class LostLocks {
                 Duration delay = ended.getOrDefault(Names.lower(before.session()), Duration.ZERO);
                 if (delay.isPositive()) {
                     delays.put(before.key(), delay);
+                }
+            }
+        }
+        return delays;
+    }
+
+    /** Like {@link #from(ChangeSet)}, for a state that was replaced as a whole. */
+    public static Map<Bytes, Duration> between(StateReader before, StateReader after) {
+        Map<Bytes, Duration> delays = new LinkedHashMap<>();
+        Cursor<Session> sessions = before.table(SessionTables.SESSIONS).rows().prefix(new byte[0]);
+        while (sessions.next()) {
+            Session session = sessions.value();
+            byte[] id = new KeyBuilder().name(session.id()).build();
+            for (DirEntry held : before.table(KeyTables.KEYS)
+                    .rows(KeyTables.KEYS_BY_SESSION)
+                    .prefix(id)
+                    .toList()) {
+                DirEntry now = KeyReads.get(after, held.key());
+                if (session.lockDelay().isPositive()
+                        && (now == null || !now.session().equals(held.session()))) {
+                    delays.put(held.key(), session.lockDelay());
                 }
             }
         }

@@ -62,9 +62,13 @@ public final class LockDelayTracker implements LockDelays, CommitListener {
         delays.forEach(this::start);
     }
 
+    /** A holder keeps working until it notices that a restore has taken its lock, so running delays continue too. */
     @Override
     public void restored(StateSnapshot snapshot, Command command) {
-        deadlines.clear();
+        StateSnapshot before = tracked;
+        if (before != null) {
+            LostLocks.between(before, snapshot).forEach(this::start);
+        }
         tracked = snapshot;
     }
 
@@ -76,7 +80,7 @@ public final class LockDelayTracker implements LockDelays, CommitListener {
     private void start(Bytes key, Duration delay) {
         Duration applied = delay.compareTo(MAX_DELAY) > 0 ? MAX_DELAY : delay;
         Long deadline = clock.nanoTime() + applied.toNanos();
-        deadlines.put(key, deadline);
+        deadlines.merge(key, deadline, (running, next) -> running - next > 0 ? running : next);
         timers.schedule(applied, () -> deadlines.remove(key, deadline));
     }
 
