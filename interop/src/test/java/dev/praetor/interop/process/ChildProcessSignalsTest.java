@@ -89,6 +89,28 @@ final class ChildProcessSignalsTest {
     }
 
     @Test
+    void jobStopsWhenOnlyLockIsKilled() throws Exception {
+        Path output = directory.resolve("killed");
+        // An orphan in another session, and a child with an empty environment.
+        Process lock = start(
+                output, "lock", "killed", "(setsid sleep 600 & echo $!); env -i sleep 600 & echo $!; echo $$; wait");
+        await().atMost(TIMEOUT).until(() -> Files.readAllLines(output).size() == 3);
+        List<String> job = Files.readAllLines(output);
+        assertThat(job).allMatch(ChildProcessSignalsTest::hasCommand, "runs");
+
+        signal("KILL", lock);
+
+        await().atMost(TIMEOUT).until(() -> job.stream().noneMatch(ChildProcessSignalsTest::hasCommand));
+    }
+
+    /** A zombie has no command. */
+    private static boolean hasCommand(String id) {
+        return ProcessHandle.of(Long.parseLong(id))
+                .flatMap(process -> process.info().command())
+                .isPresent();
+    }
+
+    @Test
     void monitorOutlivesTheSignalForAMetricsDump() throws Exception {
         Path output = directory.resolve("monitor");
         Process monitor = start(output, "monitor", "-log-level=debug");

@@ -1,5 +1,6 @@
 package dev.praetor.cli.command.lock;
 
+import dev.praetor.base.process.JobTether;
 import dev.praetor.base.process.Subreaper;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.OwnedTimers;
@@ -81,6 +82,7 @@ public final class LockCommand implements Command {
         }
         CompletableFuture<String> interruption = Interruption.of(progress.terminal());
         SignalForwarder signals = SignalForwarder.of(progress.terminal(), interruption);
+        JobTether tether = tether(progress.terminal());
         Subreaper subreaper = becomeSubreaper(progress.terminal());
         progress.print("Attempting lock acquisition");
         if (!acquire(lock, interruption, progress.terminal())) {
@@ -88,11 +90,29 @@ public final class LockCommand implements Command {
         }
         CommandProcess.Input input =
                 passInput.get() ? new CommandProcess.Input.Inherit() : new CommandProcess.Input.None();
-        int code = new LockedProcess(lock, interruption, signals, progress).run(child, shell.get(), input, subreaper);
+        int code = new LockedProcess(lock, interruption, signals, progress)
+                .run(child, shell.get(), input, subreaper, tether);
+        if (tether != null) {
+            tether.release();
+        }
         if (!cleanUp(lock, progress)) {
             return 1;
         }
         return childExitCode.get() ? code : 0;
+    }
+
+    /** Returns null where {@link #becomeSubreaper} does. */
+    private static @Nullable JobTether tether(Terminal terminal) {
+        if (!terminal.isProcess() || !Subreaper.isSupported()) {
+            return null;
+        }
+        try {
+            return JobTether.start();
+        } catch (IOException e) {
+            terminal.error()
+                    .println("Warning: the child will outlive the lock if this process is killed: " + e.getMessage());
+            return null;
+        }
     }
 
     /** Returns null on other systems than Linux, and inside another program, which has children of its own. */

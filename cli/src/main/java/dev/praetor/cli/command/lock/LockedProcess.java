@@ -2,6 +2,7 @@ package dev.praetor.cli.command.lock;
 
 import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.go.GoExec;
+import dev.praetor.base.process.JobTether;
 import dev.praetor.base.process.ProcessFamily;
 import dev.praetor.base.process.Subreaper;
 import dev.praetor.cli.command.RenewedSession;
@@ -57,16 +58,27 @@ final class LockedProcess {
     }
 
     /** Runs the child and waits for it. Returns 2 if it failed on its own or could not be started, and 0 otherwise. */
-    int run(List<String> arguments, boolean shell, CommandProcess.Input input, @Nullable Subreaper subreaper) {
+    int run(
+            List<String> arguments,
+            boolean shell,
+            CommandProcess.Input input,
+            @Nullable Subreaper subreaper,
+            @Nullable JobTether tether) {
         CompletableFuture<Void> loss = lock.monitor();
         progress.print("Starting handler");
+        Map<String, String> environment = tether == null
+                ? Map.of("CONSUL_LOCK_HELD", "true")
+                : Map.of("CONSUL_LOCK_HELD", "true", tether.variable(), "1");
         CommandProcess child;
         try {
-            child = signals.start(() -> CommandProcess.startInSameGroup(
-                    terminal, arguments, shell, Map.of("CONSUL_LOCK_HELD", "true"), input));
+            child = signals.start(
+                    () -> CommandProcess.startInSameGroup(terminal, arguments, shell, environment, input));
         } catch (IOException e) {
             terminal.error().println("Error starting handler: " + e.getMessage());
             return FAILED;
+        }
+        if (tether != null) {
+            tether.attach(child.id());
         }
         ProcessFamily job = child.family(subreaper);
         CompletableFuture<Integer> exit = awaitExit(child);
