@@ -36,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A warning fails a change only if it leaves a service without a passing instance. An instance that was already stopped or
  * critical is no evidence either way, so its rejection counts only if no healthy instance of its service can judge the change.
+ * It is then a reason to undo the change, unless the instance had rejected the old values too.
  *
  * <p>A canary of another job is <em>borrowed</em>: neither its reports nor its health concern this change. The rollout
  * waits for its return, and fails without blaming the change if that takes too long.
@@ -62,6 +63,9 @@ final class Rollout implements Judgment {
 
     /** If the last reading of an observation is later than this, the servers were frozen or had no leader. */
     private static final Duration MAX_DELAY = Duration.ofSeconds(2);
+
+    /** How long to wait for a critical instance, which may be dead, if no other can judge the change. */
+    private static final Duration DOWN_PATIENCE = Duration.ofSeconds(5);
 
     private final Predicate<InstanceReport> selected;
     private final Predicate<InstanceReport> hasSeen;
@@ -215,8 +219,13 @@ final class Rollout implements Judgment {
         boolean reported = current.stream()
                 .allMatch(follower -> awaited(follower).stream()
                         .allMatch(report -> overdue && blame.wasStuck(follower.id(), report)));
+        Duration patience = Collections.min(List.of(limits.reports(), DOWN_PATIENCE));
         if (shortage != null && !overdue) {
             enter(Phase.WAITING, limits.reports());
+        } else if (phase == Phase.WAITING && !hasReached(patience) && awaitsOnlyWitness(current)) {
+            enter(Phase.WAITING, patience);
+        } else if (phase == Phase.WAITING && !reported) {
+            enter(Phase.WAITING, Collections.max(List.of(phaseEnd, limits.reports())));
         } else if (phase == Phase.WAITING && shortage == null && reported) {
             observation = limits.observation(available);
             boolean isEmpty = available.isEmpty() && count(Verdict.DRAINED) == verdicts.size();
@@ -233,6 +242,16 @@ final class Rollout implements Judgment {
         } else if (ended) {
             conclude(current, shortage);
         }
+    }
+
+    /** Whether a service without a healthy instance has a critical one that may still report. */
+    private boolean awaitsOnlyWitness(Collection<Follower> current) {
+        Set<String> served =
+                Follower.healthy(current).stream().map(Follower::service).collect(Collectors.toSet());
+        return current.stream()
+                .filter(follower -> follower.isCritical() && !served.contains(follower.service()))
+                .anyMatch(follower ->
+                        follower.any(report -> !hasSeen.test(report) && !blame.wasStuck(follower.id(), report)));
     }
 
     /** Keeps a rollout in its current phase until at least this time. */
@@ -284,10 +303,16 @@ final class Rollout implements Judgment {
                 .collect(Collectors.toSet());
         for (Follower follower : current) {
             boolean hasWitness = follower.isHidden() ? !judged.isEmpty() : judged.contains(follower.service());
-            if (follower.any(report -> hasSeen.test(report)
-                    && report.isRejected()
-                    && !(hasWitness && blame.isStillDown(follower, report)))) {
-                decide(new Failure("an instance rejects the stored values", false));
+            for (InstanceReport report : follower.reports()) {
+                if (hasSeen.test(report)
+                        && report.isRejected()
+                        && !(hasWitness && blame.isStillDown(follower, report))) {
+                    boolean isNew = blame.excuse(follower, report).isEmpty();
+                    if (isNew) {
+                        verdicts.put(follower.id(), Verdict.of(report, ""));
+                    }
+                    decide(new Failure("an instance rejects the " + (isNew ? "values" : "stored values"), isNew));
+                }
             }
             for (InstanceReport report : awaited(follower)) {
                 verdicts.put(

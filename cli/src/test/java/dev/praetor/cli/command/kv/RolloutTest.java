@@ -196,6 +196,16 @@ final class RolloutTest {
     }
 
     @Test
+    void theOnlyInstanceJudgesAChangeEvenIfItIsDown() {
+        InstanceReport drained = TrialTest.drained(critical("a", OLD), false);
+        Rollout rollout = start(0, drained);
+        assertThat(step(rollout, 1, drained)).isEqualTo(Result.UNDECIDED);
+        InstanceReport rejecting = TrialTest.drained(report("a", WRITTEN, "rejected", "critical", false), false);
+        step(rollout, 2, rejecting);
+        assertThat(step(rollout, 2 + OBSERVE, rejecting)).isEqualTo(Result.UNDONE);
+    }
+
+    @Test
     void observesTheReplacementOfTheOnlyInstance() {
         Rollout rollout = start(1, applied("a", OLD));
         step(rollout, 1, applied("a", WRITTEN));
@@ -316,7 +326,11 @@ final class RolloutTest {
         Rollout rejected = start(0, critical("a", OLD));
         InstanceReport rejection = report("a", WRITTEN, "rejected", "critical", false);
         step(rejected, 1, rejection);
-        assertThat(step(rejected, 31, rejection)).isEqualTo(Result.STAYS);
+        assertThat(step(rejected, 31, rejection)).isEqualTo(Result.UNDONE);
+
+        Rollout unchanged = start(0, report("a", OLD, "rejected", "critical", false));
+        step(unchanged, 1, rejection);
+        assertThat(step(unchanged, 31, rejection)).isEqualTo(Result.STAYS);
     }
 
     @Test
