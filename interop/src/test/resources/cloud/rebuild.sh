@@ -57,7 +57,9 @@ rejects 'is a private key' praetor reload
 ! grep -F "$private_key" ./*.log || fail 'a log has the private key'
 
 echo '# The encrypted snapshot replaces an unencrypted one.'
-s3 -X PUT --data-binary x "$S3/backups/consul-snapshot/consul-1000000000000000000.snap"
+praetor snapshot agent -interval=0 -local-path=plain >/dev/null
+plain=$(echo plain/*.snap)
+s3 -X PUT --data-binary x "$S3/backups/consul-snapshot/consul-1000000000000${plain: -11}"
 cp schedule.hcl old/
 praetor reload
 await shows praetor/backup '"LastSuccess":"[^"]+","LastError":""'
@@ -95,6 +97,7 @@ await shows 'health/service/web?passing' '"c1"'
 
 echo '# The schedule continues, and is still encrypted.'
 await shows praetor/backup '"LastSuccess":"[^"]+","LastError":""'
-[ "$(keys)" != "$saved" ] || fail 'no new snapshot'
-praetor snapshot inspect <(s3 "$S3/backups/$(keys)" | age -d -i spare.key) | grep KVS
+keys | grep -Fx "$saved" || fail "the old cluster's snapshot was deleted"
+new=$(keys | grep -Fxv "$saved") || fail 'no new snapshot'
+praetor snapshot inspect <(s3 "$S3/backups/$new" | age -d -i spare.key) | grep KVS
 echo PASSED

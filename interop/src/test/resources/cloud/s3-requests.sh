@@ -16,7 +16,7 @@ praetor snapshot agent -interval=0 -retain=2 -local-scratch-path=scratch -aws-s3
 
 for expected in 'Action=AssumeRole&.*RoleArn=my-role' 'x-amz-security-token: role-session' \
     'x-amz-server-side-encryption: aws:kms' 'x-amz-server-side-encryption-aws-kms-key-id: my-key' \
-    'PUT /b/consul-snapshot/consul-.* 503' 'DELETE /b/consul-snapshot/consul-1000000000000000001.snap'; do
+    'PUT /b/consul-snapshot/consul-.* 503' 'DELETE /b/consul-snapshot/consul-1000000000001[0-9]*.snap'; do
     grep -iq "$expected" mock.log || fail "no request matches: $expected"
 done
 [ "$(grep -c DELETE mock.log)" = 1 ] || fail 'a retained snapshot was deleted'

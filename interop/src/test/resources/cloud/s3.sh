@@ -32,8 +32,9 @@ start_seaweedfs
 await responds "$API/praetor/backup" '"s3://backups","LastSuccess":"[^"]+","LastError":""'
 
 echo '# Retention deletes old snapshots and nothing else.'
-old=consul-snapshot/consul-1000000000000000000.snap
-others=(consul-snapshot/consul-notes.snap "consul-snapshot/consul-x/${old#*/}" "other/${old#*/}")
+own=$(keys | grep -E '^consul-snapshot/consul-[0-9]{19}\.snap$' | tail -n 1)
+old=consul-snapshot/consul-1000000000000${own: -11}
+others=(consul-snapshot/consul-1000000000000000000.snap consul-snapshot/consul-notes.snap "consul-snapshot/consul-x/${old#*/}" "other/${old#*/}")
 for key in "${others[@]}" "$old"; do
     s3 -X PUT --data-binary x "$S3/backups/$key"
 done

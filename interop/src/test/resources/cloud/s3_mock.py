@@ -12,7 +12,7 @@ ROLE = """<AssumeRoleResponse><AssumeRoleResult><Credentials>
 </Credentials></AssumeRoleResult></AssumeRoleResponse>"""
 
 PAGE = """<ListBucketResult>{}
-<Contents><Key>consul-snapshot/consul-100000000000000000{}.snap</Key></Contents>
+<Contents><Key>consul-snapshot/consul-100000000000{}{}</Key></Contents>
 </ListBucketResult>"""
 
 MORE = "<IsTruncated>true</IsTruncated><NextContinuationToken>next</NextContinuationToken>"
@@ -20,6 +20,8 @@ MORE = "<IsTruncated>true</IsTruncated><NextContinuationToken>next</NextContinua
 
 class Handler(BaseHTTPRequestHandler):
     protocol_version = "HTTP/1.1"
+    # The end of the last upload's name, which identifies its cluster.
+    suffix = ""
 
     def do_POST(self):
         print(self.body().decode(), flush=True)
@@ -27,6 +29,7 @@ class Handler(BaseHTTPRequestHandler):
 
     def do_PUT(self):
         print(self.headers, flush=True)
+        Handler.suffix = self.path[-11:]
         upload = Path("uploaded.snap")
         status = 200 if upload.exists() else 503
         upload.write_bytes(self.body())
@@ -41,7 +44,8 @@ class Handler(BaseHTTPRequestHandler):
         if self.path == "/b/intact":
             self.respond(200, Path("uploaded.snap").read_bytes().decode("latin-1"))
             return
-        self.respond(200, PAGE.format("", 2) if "continuation-token=next" in self.path else PAGE.format(MORE, 1))
+        more, number = ("", 2) if "continuation-token=next" in self.path else (MORE, 1)
+        self.respond(200, PAGE.format(more, number, self.suffix))
 
     def do_DELETE(self):
         self.respond(204, "")

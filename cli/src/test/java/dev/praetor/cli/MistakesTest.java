@@ -123,15 +123,43 @@ final class MistakesTest {
                 .isSubsetOf(CommandNames.subcommands(""));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        kv put a -token=s3cr3t                          | -token follows an argument
+        kv put a --tokn=s3cr3t                          | -token follows an argument
+        lock a -verbose true                            | -verbose follows an argument
+        event -name=deploy -- v2 extra                  | Too many command line arguments
+        event -name=deploy v2 -node=web                 | -node follows an argument
+        maint -enable -reason new disk -service=web     | -service follows an argument
+        maint -enable web                               | Unexpected argument "web" at position 2
+        maint -enable -token= s3cr3t-s3cr3t             | Unexpected argument at position 3
+        maint -enable -service=                         | -service must not be empty
+        operator autopilot set-config -cleanup-dead-servers false | Unexpected argument "false"
+        acl token create -policy-name=a b -expires-ttl=1h | Unexpected argument "b"
+        config delete -kind=a -name=b c -cas            | Unexpected argument "c"
+        peering delete -name=a b                        | Unexpected argument "b"
+        exec -node= reboot                              | -node is empty
+        event -name=deploy -service=                    | -service is empty
+        services deregister -node= -id=web              | -node must not be empty
+        services register -id=web-2 web.hcl             | cannot change a service from a file
+        kv delete -recurse                              | Missing PREFIX argument
+        kv put -modify-index=5 a b                      | without -cas
+        kv put -session=s a b                           | without -acquire or -release
+        kv put -cas -acquire -session=s a b             | Cannot use -cas with
+        kv import [{"key":"a","vaule":"eA=="}]          | the unknown field "vaule"
+        """)
+    void rejectsAWriteThatWouldIgnoreItsInput(String line, String message) {
+        CommandResult result = run(line);
+        assertThat(result.code()).isEqualTo(1);
+        assertThat(result.error()).contains(message).doesNotContain("s3cr3t");
+        assertThat(agent.requests()).isEmpty();
+    }
+
     @Test
-    void warnsAboutAFlagAfterTheArgumentsAndStillTreatsItAsOne() {
-        CommandResult result = run("kv put a -ttl=30s");
+    void onlyWarnsAboutAFlagAfterTheArgumentsOfARead() {
+        CommandResult result = run("version extra -format=json");
         assertThat(result.code()).isZero();
-        assertThat(result.out()).isEqualTo("Success! Data written to: a\n");
-        assertThat(result.error()).startsWith("Warning: -ttl follows an argument");
-        assertThat(agent.lastRequest()).isEqualTo("PUT /v1/kv/a -ttl=30s");
-        assertThat(run("kv put a --tll=30s").error()).startsWith("Warning: -ttl follows");
-        assertThat(run("lock a -verbose true").error()).startsWith("Warning: -verbose follows");
+        assertThat(result.error()).startsWith("Warning: -format follows an argument");
         assertThat(run("validate missing.hcl -quiet").error()).startsWith("Warning: -quiet follows");
     }
 
@@ -148,6 +176,6 @@ final class MistakesTest {
                 "exec ls -verbose"
             })
     void acceptsArgumentsThatStartWithAHyphen(String line) {
-        assertThat(run(line).error()).doesNotContain("Warning");
+        assertThat(run(line).error()).doesNotContain("Warning", "follows an argument");
     }
 }

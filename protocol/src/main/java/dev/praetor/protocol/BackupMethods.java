@@ -36,5 +36,14 @@ public final class BackupMethods {
             BackupReportRequestCodec.INSTANCE,
             Codecs.BOOL);
 
+    /** Returns the ID with which a snapshot agent marks this cluster's snapshots. */
+    public static final Method<DCSpecificRequest, String> OWNER = new Method<>(
+            "Praetor.BackupOwner",
+            PermissionRules.of(require(ACL, WRITE)),
+            RateClass.READ,
+            Routing.read(),
+            DCSpecificRequestCodec.INSTANCE,
+            Codecs.STRING);
+
     private BackupMethods() {}
 }

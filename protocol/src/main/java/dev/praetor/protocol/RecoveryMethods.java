@@ -50,6 +50,15 @@ public final class RecoveryMethods {
             DCSpecificRequestCodec.INSTANCE,
             Codecs.list(FindingCodec.INSTANCE));
 
+    /** Returns the worst level among the checks of the servers, without any detail. It needs no permission. */
+    public static final Method<DCSpecificRequest, String> DOCTOR_LEVEL = new Method<>(
+            "Praetor.DoctorLevel",
+            PermissionRules.none(),
+            RateClass.READ,
+            Routing.open(_ -> ""),
+            DCSpecificRequestCodec.INSTANCE,
+            Codecs.STRING);
+
     /** Returns the findings about the tasks that run on the leader. */
     public static final Method<DCSpecificRequest, List<Finding>> LEADER_FINDINGS = new Method<>(
             "Praetor.LeaderFindings",

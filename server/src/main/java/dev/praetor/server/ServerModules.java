@@ -18,6 +18,7 @@ import dev.praetor.server.endpoint.federation.FederationModule;
 import dev.praetor.server.endpoint.follow.FollowModule;
 import dev.praetor.server.endpoint.gateway.GatewayModule;
 import dev.praetor.server.endpoint.health.HealthModule;
+import dev.praetor.server.endpoint.history.DeletionBackup;
 import dev.praetor.server.endpoint.history.HistoryModule;
 import dev.praetor.server.endpoint.intention.IntentionModule;
 import dev.praetor.server.endpoint.internal.InternalModule;
@@ -75,6 +76,8 @@ final class ServerModules {
         sessions = new SessionModule(tools.clock(), tools.timers());
         heartbeats = new HeartbeatModule(settings.datacenter(), tools);
         history = new HistoryModule(settings, tools);
+        DeletionBackup deletionBackup =
+                new DeletionBackup(history.journal(), settings.history().enabled());
         probes = new ProbeModule(agentless, tools.clock(), tools.timers(), tools.random());
         peering = new PeeringModule(extensions.peeringEnabled(), extensions.peerStreams());
         replicas = new ReplicaModule(tools);
@@ -93,7 +96,7 @@ final class ServerModules {
                 new MaintenanceModule(maintenance),
                 new ReportModule(),
                 new CandidateModule(),
-                new KvModule(sessions.lockDelays()),
+                new KvModule(sessions.lockDelays(), deletionBackup::on),
                 sessions,
                 operator,
                 heartbeats,
@@ -132,6 +135,6 @@ final class ServerModules {
                 new SidecarModule(),
                 gateways,
                 new StatusModule(),
-                new TxnModule(sessions.lockDelays()));
+                new TxnModule(sessions.lockDelays(), deletionBackup::on));
     }
 }

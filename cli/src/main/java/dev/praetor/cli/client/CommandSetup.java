@@ -36,17 +36,41 @@ public final class CommandSetup {
         }
     }
 
-    /** Returns the positional arguments, and warns about flags among them. The caller prints any error. */
+    /** Returns the positional arguments, or aborts if they are a mistake. The caller prints an error in a flag. */
     public static List<String> parseOrThrow(List<String> arguments, FlagSet flags, Terminal terminal)
             throws FlagException {
         List<String> positional = flags.parse(arguments);
+        if (flags.arguments() == FlagSet.Arguments.REJECTED) {
+            rejectArguments(arguments, positional, terminal);
+        }
         for (String name : flags.misplaced(arguments, positional)) {
+            String advice = " Put flags first, or put -- before the arguments if this is intended.";
+            if (flags.arguments() != FlagSet.Arguments.TOLERATED) {
+                throw abort(
+                        terminal,
+                        "-" + name
+                                + " follows an argument, so it would not act as a flag. Quote a value that has spaces."
+                                + advice);
+            }
             terminal.error()
-                    .println(
-                            "Warning: -" + name + " follows an argument, so it is treated as an argument too. Put flags"
-                                    + " first, or put -- before the arguments if this is intended.");
+                    .println("Warning: -" + name + " follows an argument, so it is treated as an argument too."
+                            + advice);
         }
         return positional;
+    }
+
+    /** Aborts the command if it has a positional argument. */
+    public static void rejectArguments(List<String> arguments, List<String> positional, Terminal terminal) {
+        if (!positional.isEmpty()) {
+            // Anything longer than a word may be a secret.
+            String word = positional.getFirst();
+            throw abort(
+                    terminal,
+                    "Unexpected argument " + (word.matches("[A-Za-z0-9]{0,12}") ? '"' + word + "\" " : "")
+                            + "at position " + (arguments.size() - positional.size() + 1)
+                            + ". This command takes only flags. Write each as -name=value, and quote a value that has"
+                            + " spaces.");
+        }
     }
 
     public static ConsulClient connect(ClientFlags flags, Terminal terminal) {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** {@code info}: prints the agent's statistics, grouped and sorted. */
 public final class InfoCommand implements Command {
 
-    private final FlagSet flags = new FlagSet();
+    private final FlagSet flags = new FlagSet().withArguments(FlagSet.Arguments.TOLERATED);
     private final ReportFormat format = ReportFormat.extension(flags);
     private final ScopedRequests requests = ScopedRequests.forAgent(flags);
 

@@ -15,7 +15,7 @@ public final class KeygenCommand implements Command {
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        CommandSetup.parse(arguments, new FlagSet(), terminal);
+        CommandSetup.parse(arguments, new FlagSet().withArguments(FlagSet.Arguments.TOLERATED), terminal);
         terminal.out().println(newKey());
         return 0;
     }

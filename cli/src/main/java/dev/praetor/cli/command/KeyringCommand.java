@@ -18,7 +18,7 @@ public final class KeyringCommand implements Command {
 
     private static final long MAX_RELAY_FACTOR = 5;
 
-    private final FlagSet commandFlags = new FlagSet();
+    private final FlagSet commandFlags = new FlagSet().withArguments(FlagSet.Arguments.REJECTED);
     private final Setting<Boolean> list = commandFlags.bool("list", "Lists the installed keys.");
     private final Setting<Boolean> listPrimary = commandFlags.bool("list-primary", "Lists the primary keys.");
     private final Setting<String> install = commandFlags.string(

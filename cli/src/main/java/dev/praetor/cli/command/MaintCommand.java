@@ -5,6 +5,7 @@ import dev.praetor.cli.client.AclFiltering;
 import dev.praetor.cli.client.AclFiltering.Listing;
 import dev.praetor.cli.client.AgentResponse;
 import dev.praetor.cli.client.ClientException;
+import dev.praetor.cli.client.CommandSetup;
 import dev.praetor.cli.client.ConsulClient;
 import dev.praetor.cli.client.PraetorFeatures;
 import dev.praetor.cli.client.Target;
@@ -55,7 +56,11 @@ public final class MaintCommand implements Command {
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        String error = usageError(requests.parse(arguments, terminal));
+        List<String> rest = requests.parse(arguments, terminal);
+        if (enable.get() || disable.get() || node.isGiven()) {
+            CommandSetup.rejectArguments(arguments, rest, terminal);
+        }
+        String error = usageError();
         if (!error.isEmpty()) {
             return terminal.fail(error);
         }
@@ -71,7 +76,7 @@ public final class MaintCommand implements Command {
         return code;
     }
 
-    private String usageError(List<String> positional) {
+    private String usageError() {
         if (enable.get() && disable.get()) {
             return "Only one of -enable or -disable may be provided";
         }
@@ -84,19 +89,11 @@ public final class MaintCommand implements Command {
         if (format.isJson() && (enable.get() || disable.get())) {
             return "-format=json cannot be combined with -enable or -disable";
         }
-        return targetError(positional);
-    }
-
-    /** A stray argument or an empty shell variable must not drain this machine or a whole node by mistake. */
-    private String targetError(List<String> positional) {
-        if (!node.isGiven() && positional.stream().noneMatch(argument -> argument.matches("--?node(=.*)?"))) {
-            return datacenter.isGiven() ? "-datacenter requires -node" : "";
+        if (datacenter.isGiven() && !node.isGiven()) {
+            return "-datacenter requires -node";
         }
-        if (!positional.isEmpty()) {
-            return "Unexpected argument " + GoQuote.quote(positional.getFirst())
-                    + ". Name an instance with -service=ID, and quote a reason that has spaces";
-        }
-        if (node.get().isEmpty()) {
+        // An empty shell variable must not drain this machine or a whole node.
+        if (node.isGiven() && node.get().isEmpty()) {
             return "-node must not be empty";
         }
         return service.isGiven() && service.get().isEmpty() ? "-service must not be empty" : "";

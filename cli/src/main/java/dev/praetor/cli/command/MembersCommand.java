@@ -24,7 +24,7 @@ public final class MembersCommand implements Command {
 
     private static final int NO_MEMBERS = 2;
 
-    private final FlagSet commandFlags = new FlagSet();
+    private final FlagSet commandFlags = new FlagSet().withArguments(FlagSet.Arguments.TOLERATED);
     private final Setting<Boolean> detailed = commandFlags.bool("detailed", "Shows each member's tags.");
     private final Setting<Boolean> wan =
             commandFlags.bool("wan", "Lists the WAN pool instead of the LAN pool. Servers only.");

@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 /** {@code monitor}: streams the agent's logs until the command is interrupted or the agent stops. */
 public final class MonitorCommand implements Command {
 
-    private final FlagSet commandFlags = new FlagSet();
+    private final FlagSet commandFlags = new FlagSet().withArguments(FlagSet.Arguments.TOLERATED);
     private final Setting<String> level =
             commandFlags.string("log-level", "INFO", "Minimum log level to stream: trace, debug, info, warn or err.");
     private final Setting<Boolean> json = commandFlags.bool("log-json", "Prints each log line as a JSON object.");

@@ -38,6 +38,10 @@ public final class NodeFilter {
     }
 
     private static void compile(String kind, Setting<String> filter) {
+        if (filter.isGiven() && filter.get().isEmpty()) {
+            throw new GoParseException(
+                    "-" + kind + " is empty, so it would match everything. Omit it if that is intended.");
+        }
         try {
             GoRegexp.compile(filter.get());
         } catch (GoParseException e) {

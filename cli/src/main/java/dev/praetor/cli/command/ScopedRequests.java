@@ -91,8 +91,8 @@ public final class ScopedRequests {
     }
 
     /**
-     * Parses the flags and returns a client for the {@code operator} commands, which ignore positional arguments and,
-     * as in Consul, print flag errors twice.
+     * Parses the flags and returns a client for the {@code operator} commands, which print flag errors twice,
+     * as in Consul.
      */
     public ConsulClient connect(List<String> arguments, Terminal terminal) {
         CommandSetup.parseWithRepeatedError(arguments, all(), terminal);

@@ -21,7 +21,7 @@ import java.util.Map;
 /** {@code validate}: loads configuration files as the agent does and reports errors. */
 public final class ValidateCommand implements Command {
 
-    private final FlagSet flags = new FlagSet();
+    private final FlagSet flags = new FlagSet().withArguments(FlagSet.Arguments.TOLERATED);
     private final Setting<String> format =
             flags.string("config-format", "", "Parses every file as hcl or json, whatever its name.");
     private final Setting<Boolean> quiet = flags.bool("quiet", "Prints only errors.");

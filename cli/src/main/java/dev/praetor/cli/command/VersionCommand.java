@@ -16,7 +16,7 @@ import java.util.List;
  */
 public final class VersionCommand implements Command {
 
-    private final FlagSet flags = new FlagSet();
+    private final FlagSet flags = new FlagSet().withArguments(FlagSet.Arguments.TOLERATED);
     private final Setting<String> format = flags.string("format", "pretty", "Output format: pretty or json.");
 
     @Override

@@ -30,6 +30,17 @@ public final class FlagSet {
     private final Set<String> deprecated = new HashSet<>();
     private final Set<String> extensions = new HashSet<>();
     private int childPosition = Integer.MAX_VALUE;
+    private Arguments positional = Arguments.CHECKED;
+
+    /** How a command treats its positional arguments. Parsing stops at the first, so it hides the flags after it. */
+    public enum Arguments {
+        /** The command checks them. One that looks like a flag is an error. */
+        CHECKED,
+        /** The command takes none, and changes something, so each is an error. */
+        REJECTED,
+        /** The command only reads, so they do no harm. One that looks like a flag gets a warning. */
+        TOLERATED
+    }
 
     /** Declares a boolean flag that defaults to false. */
     public Setting<Boolean> bool(String name, String usage) {
@@ -171,6 +182,15 @@ public final class FlagSet {
     public FlagSet withChildAt(int position) {
         childPosition = position;
         return this;
+    }
+
+    public FlagSet withArguments(Arguments treatment) {
+        positional = treatment;
+        return this;
+    }
+
+    public Arguments arguments() {
+        return positional;
     }
 
     private <T> Setting<T> declare(
@@ -369,6 +389,7 @@ public final class FlagSet {
         union.extensions.addAll(extensions);
         union.extensions.addAll(other.extensions);
         union.childPosition = Math.min(childPosition, other.childPosition);
+        union.positional = positional == Arguments.CHECKED ? other.positional : positional;
         return union;
     }
 }

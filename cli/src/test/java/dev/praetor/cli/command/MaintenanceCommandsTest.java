@@ -153,7 +153,7 @@ class MaintenanceCommandsTest {
         assertThat(run("maint", "-enable", "-node=").error()).isEqualTo("-node must not be empty\n");
         assertThat(run("maint", "-enable", "-node=n1", "-service=").error()).isEqualTo("-service must not be empty\n");
         assertThat(run("maint", "-enable", "-node=n1", "web").error()).contains("Unexpected argument \"web\"");
-        assertThat(run("maint", "-enable", "web", "-node=n2").error()).contains("Unexpected argument \"web\"");
+        assertThat(run("maint", "-enable", "web", "-node=n2").error()).contains("-node follows an argument");
         assertThat(run("maint", "-enable", "-datacenter=dc2").error()).isEqualTo("-datacenter requires -node\n");
         assertThat(run("maint", "-enable", "-node=n1", "-datacenter=dc2").error())
                 .endsWith("No path to datacenter)\n");

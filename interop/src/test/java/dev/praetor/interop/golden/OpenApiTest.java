@@ -54,6 +54,7 @@ final class OpenApiTest {
         GET    | internal/ui/node/n1 |
         GET    | internal/ui/service-topology/web?kind= |
         GET    | praetor/backup |
+        GET    | praetor/backup-owner |
         PUT    | praetor/config-reports | {"Node": "n1", "ServiceID": "web", "Index": 1, "Status": "applied", "Candidate": "none"}
         PUT    | praetor/candidates?prefix=k&id=00000000-0000-4000-8000-000000000001 | {"Set": [{"Key": "k/tried"}], "Canaries": [{"Node": "n1", "ServiceID": "web"}]}
         GET    | praetor/candidates |

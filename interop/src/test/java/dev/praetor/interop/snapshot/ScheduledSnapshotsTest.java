@@ -46,9 +46,10 @@ final class ScheduledSnapshotsTest {
 
     @Test
     void killDuringASaveLeavesNoPartialSnapshot() throws IOException {
+        String sameCluster = "-node-id=11111111-2222-3333-4444-555555555555";
         // A kill can land between two saves, so repeat until one has interrupted a save.
         for (int round = 0; round < 10 && files(".partial").isEmpty(); round++) {
-            try (TestAgent agent = TestAgent.start(directory, List.of("-dev", schedule("100ms")))) {
+            try (TestAgent agent = TestAgent.start(directory, List.of("-dev", sameCluster, schedule("100ms")))) {
                 assertThat(Snapshots.restore(agent.url(), Snapshots.ofKeys("k", 40_000))
                                 .status())
                         .isEqualTo(200);
@@ -63,7 +64,7 @@ final class ScheduledSnapshotsTest {
                 .isNotEmpty()
                 .allSatisfy(file -> ArchiveReader.read(Files.newInputStream(file), _ -> {}));
 
-        try (TestAgent agent = TestAgent.start(directory, List.of("-dev", schedule("1h")))) {
+        try (TestAgent agent = TestAgent.start(directory, List.of("-dev", sameCluster, schedule("1h")))) {
             agent.put("/v1/kv/a", "an empty cluster saves nothing next to older snapshots");
             await().until(() -> agent.get(STATUS).body().matches(SAVED));
             assertThat(files(".partial")).isEmpty();

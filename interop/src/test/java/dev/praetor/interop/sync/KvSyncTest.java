@@ -234,6 +234,12 @@ final class KvSyncTest {
         assertThat(shop.failedPlan("-prune")).contains("delete 6 of 10 keys", "-force");
         shop.sync("-prune", "-force", "-yes").assertSuccess();
         assertThat(shop.names()).hasSize(4);
+
+        for (int number = 5; number < 9; number++) {
+            Files.delete(shop.directory().resolve("k" + number));
+        }
+        shop.file("unrelated", "1");
+        assertThat(shop.failedPlan("-prune")).contains("delete 4 of 4 keys", "-force");
     }
 
     @Test

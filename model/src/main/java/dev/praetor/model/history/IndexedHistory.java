@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param count the number of records on the page, or the requested count
  * @param permissions the fingerprint of the permissions that the page was read with
  * @param repeats the records that a collapsed page omits
+ * @param excluded for a diff, the selected prefixes whose changes history lacks
  */
 @GoStruct("IndexedHistory")
 public record IndexedHistory(
@@ -24,4 +25,5 @@ public record IndexedHistory(
         long count,
         String permissions,
         @Nullable List<Repeats> repeats,
+        @OmitEmpty @Nullable List<String> excluded,
         @Inline QueryMeta meta) {}

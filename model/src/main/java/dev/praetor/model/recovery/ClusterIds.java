@@ -26,6 +26,11 @@ public final class ClusterIds {
 
     private ClusterIds() {}
 
+    /** Returns the part of an ID that all generations share. */
+    public static String lineage(String id) {
+        return id.substring(0, Math.min(id.length(), LINEAGE_LENGTH));
+    }
+
     /** Returns the number of recoveries that a cluster has been through. */
     public static int generation(String id) {
         Matcher recovered = RECOVERED.matcher(id);

@@ -6,6 +6,11 @@ import java.util.List;
 /** A place that stores snapshots. All methods but {@link #name} block, and one thread calls them at a time. */
 public interface Destination {
 
+    /** Returns the last six digits of a scheduled snapshot's name, which identify its cluster, or an empty string. */
+    static String ownerOf(String fileName) {
+        return fileName.matches("consul-[0-9]{19}\\..*") ? fileName.substring(20, 26) : "";
+    }
+
     /** Returns the name in status reports and logs: a directory, or {@code s3://BUCKET}. */
     String name();
 

@@ -28,8 +28,9 @@ public record LocalDestination(Path directory) implements Destination {
     @Override
     public void store(String fileName, SavedSnapshot.Archive archive) throws IOException {
         DurableFile.createDirectories(directory);
-        deletePartialFiles();
-        Path partial = directory.resolve(PARTIAL_PREFIX + UUID.randomUUID() + PARTIAL_SUFFIX);
+        String prefix = PARTIAL_PREFIX + Destination.ownerOf(fileName) + "-";
+        deletePartialFiles(prefix);
+        Path partial = directory.resolve(prefix + UUID.randomUUID() + PARTIAL_SUFFIX);
         try (DurableFile file = DurableFile.open(directory.resolve(fileName), partial)) {
             OutputStream out = new BufferedOutputStream(file.stream(), BUFFER_BYTES);
             archive.writeTo(out);
@@ -38,10 +39,10 @@ public record LocalDestination(Path directory) implements Destination {
         }
     }
 
-    /** Deletes the files of saves that were killed. */
-    private void deletePartialFiles() throws IOException {
+    /** Deletes the files of saves that were killed. Another cluster's may still be running. */
+    private void deletePartialFiles(String prefix) throws IOException {
         for (String name : list()) {
-            if (name.startsWith(PARTIAL_PREFIX) && name.endsWith(PARTIAL_SUFFIX)) {
+            if (name.startsWith(prefix) && name.endsWith(PARTIAL_SUFFIX)) {
                 delete(name);
             }
         }

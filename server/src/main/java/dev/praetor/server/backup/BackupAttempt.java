@@ -25,9 +25,10 @@ public record BackupAttempt(boolean saved, String error) {
 
     /** Saves a snapshot, deletes those that the plan does not retain, and logs the outcome. Blocks. */
     public static BackupAttempt run(
-            Destination destination, SavedSnapshot.Archive source, Instant now, BackupPlan plan) {
-        String name = plan.recipients().isEmpty() ? SnapshotNames.at(now) : SnapshotNames.encryptedAt(now);
+            Destination destination, SavedSnapshot.Archive source, SnapshotOwner owner, Instant now, BackupPlan plan) {
+        String name;
         try {
+            name = SnapshotNames.at(now, owner.id()) + (plan.recipients().isEmpty() ? "" : ".age");
             destination.store(name, plan.recipients().encrypt(source));
         } catch (IOException | RuntimeException failure) {
             return failed(destination, false, "failed to save the snapshot: " + describe(failure));

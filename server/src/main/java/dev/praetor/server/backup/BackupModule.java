@@ -43,11 +43,17 @@ public final class BackupModule implements ServerModule {
         registry.method(
                 BackupMethods.REPORT,
                 (request, _) -> report(context.proposals(), request.report()).map(_ -> Responses.unshared(true)));
+        registry.method(BackupMethods.OWNER, (_, _) -> Reply.of(Responses.unshared(SnapshotOwner.of(context))));
         registry.beforeRaftStops(() -> stopped = true);
         this.context = context;
         task = registry.leaderTask(
                 "backup",
-                executor -> new EmbeddedBackups(context.consensus(), context.clock(), context.timers(), executor));
+                executor -> new EmbeddedBackups(
+                        context.consensus(),
+                        () -> SnapshotOwner.of(context),
+                        context.clock(),
+                        context.timers(),
+                        executor));
     }
 
     /**

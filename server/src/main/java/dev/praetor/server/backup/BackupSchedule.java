@@ -25,6 +25,7 @@ public final class BackupSchedule {
 
     private final BackupPlan plan;
     private final SavedSnapshot.Archive source;
+    private final SnapshotOwner owner;
     private final Clock clock;
     private final Timers timers;
     private final Runnable attempted;
@@ -43,12 +44,14 @@ public final class BackupSchedule {
     public BackupSchedule(
             BackupPlan plan,
             SavedSnapshot.Archive source,
+            SnapshotOwner owner,
             List<BackupStatus> previous,
             Clock clock,
             Timers timers,
             Runnable attempted) {
         this.plan = plan;
         this.source = source;
+        this.owner = owner;
         this.clock = clock;
         this.timers = timers;
         this.attempted = attempted;
@@ -122,7 +125,7 @@ public final class BackupSchedule {
         Instant started = now();
         BackupAttempt attempt;
         try {
-            attempt = BackupAttempt.run(job.destination, source, started, plan);
+            attempt = BackupAttempt.run(job.destination, source, owner, started, plan);
         } catch (Error failure) {
             Tasks.failed("backup", failure);
             attempt = new BackupAttempt(false, "failed to save the snapshot: " + failure);

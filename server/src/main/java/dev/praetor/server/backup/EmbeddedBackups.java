@@ -32,6 +32,7 @@ final class EmbeddedBackups implements LeaderTask {
     private static final Duration REPORT_RETRY = Duration.ofSeconds(30);
 
     private final Consensus consensus;
+    private final SnapshotOwner owner;
     private final Clock clock;
     private final Timers timers;
     private final Executor executor;
@@ -46,8 +47,9 @@ final class EmbeddedBackups implements LeaderTask {
     private long term;
     private boolean reporting;
 
-    EmbeddedBackups(Consensus consensus, Clock clock, Timers timers, Executor executor) {
+    EmbeddedBackups(Consensus consensus, SnapshotOwner owner, Clock clock, Timers timers, Executor executor) {
         this.consensus = consensus;
+        this.owner = owner;
         this.clock = clock;
         this.timers = timers;
         this.executor = executor;
@@ -102,6 +104,7 @@ final class EmbeddedBackups implements LeaderTask {
                     new BackupPlan(plan.interval(), plan.retain(), destinations, plan.recipients()),
                     out -> StateArchive.of(consensus.snapshot(), consensus, clock)
                             .writeTo(out),
+                    owner,
                     statuses,
                     clock,
                     timers,

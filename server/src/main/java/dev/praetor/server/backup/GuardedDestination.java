@@ -15,8 +15,8 @@ import java.util.function.Supplier;
 
 /**
  * A destination that this cluster has no record of using. If it has older snapshots while the cluster is empty, the cluster
- * is probably being rebuilt from one of them. A save then fails, because an empty snapshot would become the newest and
- * retention would delete a real one. A key or an application's service ends this, so that a new cluster gets its backups.
+ * is probably being rebuilt from one of them. A save then fails, because an empty snapshot would become the newest, which the
+ * operator might restore. A key or an application's service ends this, so that a new cluster gets its backups.
  *
  * @param serverStart snapshots from after this time may be this cluster's own
  */

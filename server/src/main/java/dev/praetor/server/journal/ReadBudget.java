@@ -28,7 +28,7 @@ public final class ReadBudget {
     }
 
     /** @throws HistoryException 503 if the bytes do not fit */
-    void charge(long bytes) {
+    public void charge(long bytes) {
         budget.charge(bytes);
         if (budget.spent() - checked >= Headroom.LARGE) {
             try {

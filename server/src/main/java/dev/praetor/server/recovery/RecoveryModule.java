@@ -108,6 +108,9 @@ public final class RecoveryModule implements ServerModule {
                         request.options().token(),
                         Access.READ,
                         permissions -> diagnose(context, servers, request, permissions)));
+        SharedLevel level = new SharedLevel(
+                context.clock(), () -> Reply.by(servers.executor(), () -> checkServers(context, servers)));
+        registry.method(RecoveryMethods.DOCTOR_LEVEL, (_, _) -> level.get().map(Responses::unshared));
         registry.method(
                 RecoveryMethods.LEADER_FINDINGS,
                 (request, _) -> authorized(
@@ -227,6 +230,15 @@ public final class RecoveryModule implements ServerModule {
                 .then(all ->
                         federation.map(routes -> Lists.concat(all, FederationCheck.findings(context, routes, survey))))
                 .then(all -> fromLeader.map(more -> Lists.concat(advise(context, all), more)));
+    }
+
+    /** Runs the checks that need no token. Blocks. */
+    private List<Finding> checkServers(ServerContext context, StatusClient servers) throws InterruptedException {
+        List<Observation> observed = observe(context, servers, servers.survey(DOCTOR_TIMEOUT));
+        observed.add(context.quota().usage().observe());
+        // The verdict learns this from the catalog.
+        observed.removeIf(each -> each.problem() == Problem.SERVER_MISSING);
+        return advise(context, Lists.concat(observed, ReplicaCheck.of(replicas.get())));
     }
 
     private List<Finding> advise(ServerContext context, List<Observation> observed) {

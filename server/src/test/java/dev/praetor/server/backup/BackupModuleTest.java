@@ -67,15 +67,17 @@ class BackupModuleTest {
     @Test
     void emptyClusterWaitsAtMostADayForARestore(@TempDir Path directory) throws IOException {
         Instant start = Instant.parse("2026-01-01T00:00:00Z");
-        Files.createFile(directory.resolve(SnapshotNames.at(start.minusSeconds(1))));
+        Files.createFile(directory.resolve(SnapshotNames.at(start.minusSeconds(1), "old")));
         ManualClock clock = new ManualClock(start.toEpochMilli());
         var guarded = new GuardedDestination(
                 new LocalDestination(directory), server.node.consensus()::snapshot, start, clock);
-        assertThat(BackupAttempt.run(guarded, _ -> {}, start, BackupPlan.NONE).error())
+        assertThat(BackupAttempt.run(guarded, _ -> {}, () -> "new", start, BackupPlan.NONE)
+                        .error())
                 .contains("the cluster is empty");
 
         clock.advance(Duration.ofDays(1));
-        assertThat(BackupAttempt.run(guarded, _ -> {}, start, BackupPlan.NONE).saved())
+        assertThat(BackupAttempt.run(guarded, _ -> {}, () -> "new", start, BackupPlan.NONE)
+                        .saved())
                 .isTrue();
     }
 

@@ -29,6 +29,9 @@ import org.junit.jupiter.api.io.TempDir;
 class BackupScheduleTest {
 
     private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
+    /** Must never change, or retention would abandon the existing snapshots. */
+    private static final String OWNER_DIGITS = "539296";
+
     private static final Duration INTERVAL = Duration.ofHours(1);
     private static final SavedSnapshot.Archive CONTENT = out -> out.write("snapshot".getBytes(UTF_8));
 
@@ -43,6 +46,7 @@ class BackupScheduleTest {
         BackupSchedule schedule = new BackupSchedule(
                 new BackupPlan(INTERVAL, retain, List.of(destinations), Recipients.NONE),
                 CONTENT,
+                () -> "production",
                 previous,
                 clock,
                 timers,
@@ -59,13 +63,19 @@ class BackupScheduleTest {
     }
 
     private static String nameAfter(int hours) {
-        return "consul-" + START.plus(Duration.ofHours(hours)).getEpochSecond() + "000000000.snap";
+        return "consul-" + START.plus(Duration.ofHours(hours)).toEpochMilli() + OWNER_DIGITS + ".snap";
     }
 
     @Test
     void savesAtOnceAndThenEveryIntervalAndDeletesOnlyItsOldestSnapshots() throws IOException {
-        List<String> foreign =
-                List.of("consul-20250101.snap", "backup.snap", nameAfter(-9) + ".bak", "x" + nameAfter(-9));
+        List<String> foreign = List.of(
+                "consul-20250101.snap",
+                "backup.snap",
+                nameAfter(-9) + ".bak",
+                "x" + nameAfter(-9),
+                SnapshotNames.at(START.minusSeconds(60), "staging"),
+                "consul-1700000000000000000.snap",
+                ".praetor-snapshot-000001-running.partial");
         for (String name : foreign) {
             Files.writeString(directory.resolve(name), "keep");
         }
@@ -176,7 +186,12 @@ class BackupScheduleTest {
             throw new IOException("connection reset");
         };
 
-        assertThat(BackupAttempt.run(local, failing, START, new BackupPlan(INTERVAL, 1, List.of(), Recipients.NONE)))
+        assertThat(BackupAttempt.run(
+                        local,
+                        failing,
+                        () -> "production",
+                        START,
+                        new BackupPlan(INTERVAL, 1, List.of(), Recipients.NONE)))
                 .isEqualTo(new BackupAttempt(false, "failed to save the snapshot: connection reset"));
         assertThat(local.list()).containsExactlyInAnyOrder(nameAfter(-2), nameAfter(-1));
     }

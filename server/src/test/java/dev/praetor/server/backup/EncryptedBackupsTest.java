@@ -41,23 +41,25 @@ class EncryptedBackupsTest {
             throw new IOException("cut short");
         };
 
-        assertThat(BackupAttempt.run(local, failing, NOW, PLAN).error()).endsWith("cut short");
+        assertThat(BackupAttempt.run(local, failing, () -> "production", NOW, PLAN)
+                        .error())
+                .endsWith("cut short");
         assertThat(directory).isEmptyDirectory();
     }
 
     @Test
     void retentionCountsBothKindsOfFile() throws IOException {
         for (String name : List.of(
-                "consul-1500000000000000000.snap",
-                "consul-1600000000000000000.snap.age",
-                "consul-1700000000000000000.snap")) {
+                "consul-1500000000000539296.snap",
+                "consul-1600000000000539296.snap.age",
+                "consul-1700000000000539296.snap")) {
             Files.createFile(directory.resolve(name));
         }
         LocalDestination local = new LocalDestination(directory);
-        BackupAttempt.run(local, _ -> {}, NOW, PLAN);
+        BackupAttempt.run(local, _ -> {}, () -> "production", NOW, PLAN);
 
         assertThat(local.list())
-                .containsExactlyInAnyOrder("consul-1700000000000000000.snap", "consul-1800000000000000000.snap.age");
+                .containsExactlyInAnyOrder("consul-1700000000000539296.snap", "consul-1800000000000539296.snap.age");
     }
 
     /** The second key has a valid checksum, but is the point zero, whose shared secret everyone knows. */

@@ -29,6 +29,14 @@ public final class KeyReads {
         return state.table(KeyTables.KEYS).rows().get(scope.prefix(), key.array());
     }
 
+    /** Whether any key begins with a prefix. */
+    public static boolean exists(StateReader state, Bytes prefix) {
+        return state.table(KeyTables.KEYS)
+                .rows()
+                .prefix(KeyTables.rowKey(Scope.LOCAL, prefix))
+                .next();
+    }
+
     /** The rows of all keys that begin with a prefix, in order. */
     public static List<DirEntry> list(StateReader state, Scope scope, Bytes prefix) {
         return state.table(KeyTables.KEYS)

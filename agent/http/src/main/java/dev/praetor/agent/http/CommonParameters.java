@@ -154,7 +154,9 @@ public final class CommonParameters {
         QueryOptionsBuilder options = new QueryOptionsBuilder();
         Parameters parameters = request.parameters();
         Duration maxStale = maxStale(request, api.settings());
-        options.maxStaleDuration(maxStale);
+        if (parameters.has("max_stale")) {
+            options.maxStaleDuration(maxStale);
+        }
         boolean stale = parameters.has("stale") || !parameters.text("max_stale").isEmpty() || maxStale.isPositive();
         boolean consistent = parameters.has("consistent");
         if (stale && consistent) {

@@ -148,7 +148,10 @@ final class Dispatcher {
                 return rejected(Response.text(403, "Access is restricted"));
             }
         }
-        return new RoutingDecision.Served(route, parameters);
+        String unsupported = routes.rejection(method, route, parameters);
+        return unsupported == null
+                ? new RoutingDecision.Served(route, parameters)
+                : rejected(Response.text(400, unsupported));
     }
 
     private static RoutingDecision rejected(Response response) {

@@ -22,6 +22,21 @@ public interface Parameters {
     }
 
     /**
+     * Like {@link #has}, for a flag that makes a request destructive.
+     *
+     * @throws HttpError 400 for a false value, which Consul takes for true
+     */
+    default boolean hasDestructive(String name) {
+        if (text(name).matches("(?i)false|f|0|no|off")) {
+            throw new HttpError(
+                    400,
+                    "Invalid query parameter: " + name + "=" + text(name)
+                            + " - this flag has no false value, so nothing was done. Omit it instead");
+        }
+        return has(name);
+    }
+
+    /**
      * Returns the raw bytes of the first value, which need not be UTF-8, or {@code null} if the parameter is absent. Do
      * not modify the array.
      */

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Builds the query metadata headers (http-api.md section 1.3, set M). */
 public final class QueryMetaHeaders {
@@ -105,16 +106,14 @@ public final class QueryMetaHeaders {
                         "X-Consul-Lastcontact", Long.toString(meta.lastContact().toMillis())));
     }
 
-    /** Returns the last contact of a response whose effective consistency is stale, and zero for any other. */
-    static Duration staleness(Response response) {
-        if (response.headers().contains(STALE)) {
-            for (Response.Header header : response.headers()) {
-                if (header.name().equals(NO_CONTACT.name())) {
-                    return Duration.ofMillis(Long.parseLong(header.value()));
-                }
+    /** Returns the last contact of a response, which is zero for the leader's, or null if it has none. */
+    static @Nullable Duration lastContact(Response response) {
+        for (Response.Header header : response.headers()) {
+            if (header.name().equals(NO_CONTACT.name())) {
+                return Duration.ofMillis(Long.parseLong(header.value()));
             }
         }
-        return Duration.ZERO;
+        return null;
     }
 
     /** Converts a failed RPC to an error response with the metadata headers of an empty result. */

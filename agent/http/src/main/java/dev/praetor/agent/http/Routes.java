@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,8 +18,15 @@ public final class Routes {
     private final Map<String, Route> byPattern = new HashMap<>();
     private final List<Route> actions = new ArrayList<>();
     private final List<Endpoint> endpoints = new ArrayList<>();
+    private final Map<Operation, UnsupportedParameters> unsupported = new HashMap<>();
     private int longestPrefix;
     private @Nullable String home;
+
+    private record Operation(String method, String pattern, String suffix) {
+        Operation(String method, Route route) {
+            this(method, route.pattern(), Objects.requireNonNullElse(route.suffix(), ""));
+        }
+    }
 
     public Endpoint.Builder get(String path, String summary) {
         return new Endpoint.Builder(this, "GET", path, summary);
@@ -49,6 +57,14 @@ public final class Routes {
             add(earlier == null ? route : earlier.merge(route));
         }
         endpoints.add(endpoint);
+        unsupported.put(new Operation(endpoint.method(), route), UnsupportedParameters.of(endpoint));
+    }
+
+    /** Returns the error for a parameter that the endpoint must not ignore, or null. */
+    @Nullable
+    String rejection(String method, Route route, Parameters parameters) {
+        UnsupportedParameters names = parameters.isEmpty() ? null : unsupported.get(new Operation(method, route));
+        return names == null ? null : names.rejection(parameters);
     }
 
     /** Registers a debug endpoint, which accepts every method and gets none of the API headers. */

@@ -2,16 +2,16 @@ package dev.praetor.agent.http;
 
 import dev.praetor.base.reply.Reply;
 import java.time.Duration;
+import java.util.function.Supplier;
 
 /**
  * Enforces {@code ?max_stale} and {@code discovery_max_stale} (http-api.md section 1.2). If the server that responded
  * has not heard from a leader within the bound, the request is handled again in the default consistency mode. It then
  * goes to the leader, and fails if there is none.
  *
- * <p>The response headers decide, because they select the reads that Consul bounds: those of the endpoints that report
- * their effective consistency, unless the result came from the agent cache or from a stream, whose last contact is
- * always 0. A router could not do this, because the handler must also report the new mode, for some endpoints in the
- * body.
+ * <p>The response's last contact decides. A "not found" without one may be of any age, so it is repeated too. Results from
+ * the agent cache have their own limits. A router could not do this, because the handler must also report the new mode,
+ * for some endpoints in the body.
  */
 final class StaleBound {
 
@@ -25,16 +25,25 @@ final class StaleBound {
                 && !settings.discoveryMaxStale().isPositive()) {
             return reply;
         }
-        return reply.then(response ->
-                isTooOld(request, response, settings) ? handler.handle(request.forLeader()) : Reply.of(response));
+        Supplier<Reply<Response>> fromLeader = () -> handler.handle(request.forLeader());
+        return reply.<Supplier<Reply<Response>>>map(
+                        response -> isTooOld(request, response, settings) ? fromLeader : () -> Reply.of(response))
+                .otherwise(cause -> isTooOld(request, StatusMapping.response(cause), settings)
+                        ? Reply.of(fromLeader)
+                        : Reply.failed(cause))
+                .then(Supplier::get);
     }
 
     private static boolean isTooOld(Request request, Response response, HttpSettings settings) {
-        Duration age = QueryMetaHeaders.staleness(response);
-        if (age.isZero() || CachedReads.isCached(response)) {
+        Duration age = QueryMetaHeaders.lastContact(response);
+        boolean isMissing =
+                age == null && request.method().equals("GET") && (response.status() == 403 || response.status() == 404);
+        if ((!isMissing && (age == null || age.isZero()))
+                || response.stream() != null
+                || CachedReads.isCached(response)) {
             return false;
         }
         Duration bound = CommonParameters.maxStale(request, settings);
-        return bound.isPositive() && age.compareTo(bound) > 0;
+        return bound.isPositive() && (age == null || age.compareTo(bound) > 0);
     }
 }

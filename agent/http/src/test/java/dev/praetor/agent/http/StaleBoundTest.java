@@ -76,7 +76,11 @@ class StaleBoundTest {
         catalog/nodes              | 4 | 500
         catalog/nodes?max_stale=6s | 0 | 200
         catalog/nodes?stale        | 4 | 200
-        session/list?max_stale=4s  | 0 | 200
+        session/list?max_stale=4s  | 0 | 500
+        session/list?max_stale=6s  | 0 | 200
+        session/list?stale         | 4 | 200
+        kv/a?max_stale=4s          | 0 | 500
+        kv/a?max_stale=6s          | 0 | 404
         """)
     void failsWithoutALeaderOnlyIfTheReadMustBeRepeated(String target, int discoveryMaxStale, int status)
             throws Exception {

@@ -35,8 +35,10 @@ import dev.praetor.model.doctor.Situation;
 import dev.praetor.model.doctor.Situation.Fact;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.request.DCSpecificRequest;
+import dev.praetor.model.request.DCSpecificRequestCodec;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.request.QuerySourceCodec;
+import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.RecoveryMethods;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.TimeLimit;
@@ -73,10 +75,40 @@ public record DoctorEndpoint(
 
     public void register(Routes routes, Api api, AclGuard guard) {
         routes.get("/v1/praetor/doctor", "Check the local datacenter for problems")
+                .query("redacted")
                 .returns(Finding[].class)
-                .handler(request -> findings(request, api, guard)
+                .handler(request -> (request.parameters().has("redacted")
+                                ? redacted(request, api)
+                                : findings(request, api, guard))
                         .map(findings -> Response.json(JsonLists.encode(findings, FindingCodec.INSTANCE))));
-        new VerdictEndpoint(api, timers, config, request -> findings(request, api, guard)).register(routes);
+        new VerdictEndpoint(
+                        api,
+                        timers,
+                        config,
+                        request -> findings(request, api, guard)
+                                .otherwise(cause -> ErrorCode.of(cause).isDenial()
+                                        ? redacted(request, api)
+                                                .otherwise(_ -> Reply.of(List.of()))
+                                                .then(found -> found.isEmpty() ? Reply.failed(cause) : Reply.of(found))
+                                        : Reply.failed(cause)))
+                .register(routes);
+    }
+
+    /** Returns one finding without details if a check of the servers has found a fault. Needs no permission. */
+    private Reply<List<Finding>> redacted(Request request, Api api) {
+        Caller caller = api.parameters().caller(request);
+        return within(
+                        SERVER_TIMEOUT,
+                        api.router().call(RecoveryMethods.DOCTOR_LEVEL, DCSpecificRequestCodec.ZERO, caller))
+                .map(RpcResponse::value)
+                .map(level -> Finding.severity(level) == 0
+                        ? List.of()
+                        : List.of(new Finding(
+                                "servers",
+                                level,
+                                "A check of the servers has found a problem",
+                                "Run \"praetor doctor\" with a token that has operator:read",
+                                List.of("redacted"))));
     }
 
     private Reply<List<Finding>> findings(Request request, Api api, AclGuard guard) {

@@ -109,7 +109,8 @@ final class EvidenceReader {
         Reply<IndexedNodesWithGateways> all =
                 failing.then(found -> wasFiltered || !entries(found).isEmpty() ? instances("") : Reply.of(found));
         Outcome<IndexedNodesWithGateways> outcome = all.awaitOutcome();
-        if (outcome instanceof Outcome.Failure<IndexedNodesWithGateways>(Throwable cause) && findings.isEmpty()) {
+        if (outcome instanceof Outcome.Failure<IndexedNodesWithGateways>(Throwable cause)
+                && (findings.isEmpty() || ErrorCode.of(cause).isDenial())) {
             return Reply.failed(cause);
         }
         IndexedNodesWithGateways dump = optional(outcome);

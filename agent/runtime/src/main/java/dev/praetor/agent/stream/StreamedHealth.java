@@ -113,7 +113,10 @@ final class StreamedHealth implements Handler<ServiceSpecificRequest, IndexedChe
      */
     private boolean canStream(ServiceSpecificRequest serviceRequest) {
         QueryOptions options = serviceRequest.options();
-        return (options.minQueryIndex() != 0 || options.useCache())
+        // A view does not know how stale its server is.
+        return (options.useCache()
+                        || (options.minQueryIndex() != 0
+                                && !options.maxStaleDuration().isPositive()))
                 && !options.requireConsistent()
                 && options.minAppliedIndex() == null
                 && options.at() == null

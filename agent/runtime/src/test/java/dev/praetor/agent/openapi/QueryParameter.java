@@ -16,7 +16,7 @@ record QueryParameter(String name, String placeholder, boolean repeated, boolean
             Map.entry("consistent", "Makes the leader confirm its leadership first"),
             Map.entry(
                     "max_stale",
-                    "Allows a stale read. Discovery endpoints repeat it on the leader if it lags by more than this"
+                    "Allows a stale read. The agent repeats it on the leader if it lags by more than this"
                             + " duration"),
             Map.entry("min-index", "Waits until the server has applied this `X-Praetor-Index`"),
             Map.entry("index", "Blocks until the result is newer than this `X-Consul-Index`"),

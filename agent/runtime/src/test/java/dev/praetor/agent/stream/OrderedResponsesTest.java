@@ -31,6 +31,7 @@ final class OrderedResponsesTest {
             "Internal.ExportedPeeredServices",
             "Internal.GatewayIntentions",
             "Internal.PeeredUpstreams",
+            "Praetor.BackupOwner",
             "Praetor.Backups",
             "Praetor.ExplainAccess",
             "Praetor.Features",

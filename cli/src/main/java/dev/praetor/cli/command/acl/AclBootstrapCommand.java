@@ -3,6 +3,7 @@ package dev.praetor.cli.command.acl;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.command.DataArgument;
 import dev.praetor.cli.command.ScopedRequests;
+import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.terminal.Terminal;
 import java.io.IOException;
 import java.util.List;
@@ -16,6 +17,7 @@ public final class AclBootstrapCommand extends AclCommand {
 
     public AclBootstrapCommand() {
         super(ScopedRequests::forDatacenter);
+        flags.withArguments(FlagSet.Arguments.CHECKED);
     }
 
     @Override

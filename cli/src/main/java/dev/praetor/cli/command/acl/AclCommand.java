@@ -13,7 +13,7 @@ import java.util.function.Function;
  */
 public abstract class AclCommand implements Command {
 
-    protected final FlagSet flags = new FlagSet();
+    protected final FlagSet flags = new FlagSet().withArguments(FlagSet.Arguments.REJECTED);
     protected final ScopedRequests requests;
 
     protected AclCommand() {
@@ -24,7 +24,7 @@ public abstract class AclCommand implements Command {
         requests = scope.apply(flags);
     }
 
-    /** Validates the flags and the positional arguments, which most commands ignore. */
+    /** Validates the flags and the positional arguments, which only a few commands have. */
     protected void check(List<String> arguments, Terminal terminal) throws AclFailure {}
 
     protected abstract void execute(AclAgent agent) throws AclFailure;

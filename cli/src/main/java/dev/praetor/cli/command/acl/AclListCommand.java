@@ -1,6 +1,7 @@
 package dev.praetor.cli.command.acl;
 
 import dev.praetor.cli.client.Target;
+import dev.praetor.cli.flag.FlagSet;
 import java.util.Locale;
 
 /** The list commands that take no filter, such as {@code acl policy list}. */
@@ -31,6 +32,7 @@ public final class AclListCommand extends AclCommand {
     private final AclOutput output;
 
     public AclListCommand(ListKind kind, AclView view) {
+        flags.withArguments(FlagSet.Arguments.TOLERATED);
         this.kind = kind;
         this.view = view;
         output = new AclOutput(flags, kind.metadata);

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.praetor.agent.config.SnapshotAgentConfig;
 import dev.praetor.base.go.FileErrors;
 import dev.praetor.base.text.TextDecoder;
+import dev.praetor.cli.client.AgentResponse;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ClientFlags;
 import dev.praetor.cli.client.ConsulClient;
@@ -15,6 +16,7 @@ import dev.praetor.model.wire.Codecs;
 import dev.praetor.model.wire.JsonWriter;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,6 +46,29 @@ final class AgentConnection implements AutoCloseable {
     /** Builds a request for the datacenter that is backed up. */
     Target inDatacenter(String path) {
         return new Target(path).withIfSet("dc", config.datacenter());
+    }
+
+    /** Identifies the cluster. Servers without an ID for backups have at least a datacenter and usually a mesh CA. */
+    String owner() throws IOException {
+        try {
+            AgentResponse owner =
+                    client.get(inDatacenter("/v1/praetor/backup-owner").with("stale", ""));
+            if (owner.status() != 404 && owner.status() != 501) {
+                return String.valueOf(owner.json());
+            }
+            AgentResponse roots =
+                    client.get(inDatacenter("/v1/connect/ca/roots").with("stale", ""));
+            String trustDomain = roots.status() == 200 ? Fields.text(roots.object(), "TrustDomain") : "";
+            String datacenter = config.datacenter();
+            if (datacenter.isEmpty()) {
+                // The nearest one is the agent's own.
+                Object names = client.get(new Target("/v1/catalog/datacenters")).json();
+                datacenter = names instanceof List<?> list && !list.isEmpty() ? String.valueOf(list.getFirst()) : "";
+            }
+            return datacenter + "." + trustDomain;
+        } catch (ClientException failure) {
+            throw new IOException(failure.getMessage(), failure);
+        }
     }
 
     /** Logs in again, or rereads the token file, if a request failed because the token has expired or was deleted. */

@@ -18,6 +18,7 @@ import dev.praetor.protocol.snapshot.BackupPlan;
 import dev.praetor.protocol.snapshot.Destination;
 import dev.praetor.protocol.snapshot.SavedSnapshot;
 import dev.praetor.server.backup.BackupAttempt;
+import dev.praetor.server.backup.SnapshotOwner;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -66,16 +67,17 @@ public final class SnapshotAgentCommand implements Command {
             SavedSnapshot.Archive source = out ->
                     SnapshotDownload.copy(agent.client(), config.stale() ? target.with("stale", "") : target, out);
             return config.plan().interval().isZero()
-                    ? saveOnce(config.plan(), source, terminal)
+                    ? saveOnce(config.plan(), source, agent::owner, terminal)
                     : runDaemon(new SnapshotDaemon(agent, config.daemon(), config.plan(), source), terminal);
         }
     }
 
-    private static int saveOnce(BackupPlan plan, SavedSnapshot.Archive source, Terminal terminal) {
+    private static int saveOnce(BackupPlan plan, SavedSnapshot.Archive source, SnapshotOwner owner, Terminal terminal) {
         int exitCode = 0;
         Instant now = Instant.now();
         for (Destination destination : plan.destinations()) {
-            String error = BackupAttempt.run(destination, source, now, plan).error();
+            String error =
+                    BackupAttempt.run(destination, source, owner, now, plan).error();
             if (!error.isEmpty()) {
                 terminal.error().println("Error at " + destination.name() + ": " + error);
                 exitCode = 1;

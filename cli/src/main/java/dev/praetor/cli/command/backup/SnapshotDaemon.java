@@ -123,7 +123,8 @@ final class SnapshotDaemon implements Runnable {
     private void lead() {
         LOG.info("Obtained leadership");
         published = List.of();
-        schedule = new BackupSchedule(plan, source, lock.storedStatuses(), clock, timers, wakeUps::release);
+        schedule =
+                new BackupSchedule(plan, source, agent::owner, lock.storedStatuses(), clock, timers, wakeUps::release);
         schedule.start();
         lock.onLoss(schedule::stop);
     }

@@ -15,7 +15,7 @@ import java.util.List;
 /** {@code config delete}: deletes a config entry. */
 public final class ConfigDeleteCommand implements Command {
 
-    private final FlagSet flags = new FlagSet();
+    private final FlagSet flags = new FlagSet().withArguments(FlagSet.Arguments.REJECTED);
     private final Setting<String> kind = flags.string("kind", "", "Kind of the config entry.");
     private final Setting<String> name = flags.string("name", "", "Name of the config entry.");
     private final Setting<String> filename =

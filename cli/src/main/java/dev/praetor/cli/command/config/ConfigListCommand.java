@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** {@code config list}: lists the config entries of a kind. */
 public final class ConfigListCommand implements Command {
 
-    private final FlagSet flags = new FlagSet();
+    private final FlagSet flags = new FlagSet().withArguments(FlagSet.Arguments.TOLERATED);
     private final Setting<String> kind = flags.string("kind", "", "Kind of config entries to list.");
     private final Setting<String> filter =
             flags.string("filter", "", "Filter expression for the entries. Supported for service-defaults only.");

@@ -17,7 +17,7 @@ import java.util.List;
 /** {@code config read}: prints a config entry as JSON. */
 public final class ConfigReadCommand implements Command {
 
-    private final FlagSet flags = ReportFormat.alwaysJson(new FlagSet());
+    private final FlagSet flags = ReportFormat.alwaysJson(new FlagSet().withArguments(FlagSet.Arguments.TOLERATED));
     private final Setting<String> kind = flags.string("kind", "", "Kind of the config entry.");
     private final Setting<String> name = flags.string("name", "", "Name of the config entry.");
     private final ScopedRequests requests = ScopedRequests.forNamespace(flags);

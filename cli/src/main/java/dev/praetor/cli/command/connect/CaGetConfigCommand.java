@@ -15,7 +15,8 @@ public final class CaGetConfigCommand implements Command {
 
     static final String PATH = "/v1/connect/ca/configuration";
 
-    private final ScopedRequests requests = ScopedRequests.forDatacenter(ReportFormat.alwaysJson(new FlagSet()));
+    private final ScopedRequests requests = ScopedRequests.forDatacenter(
+            ReportFormat.alwaysJson(new FlagSet().withArguments(FlagSet.Arguments.TOLERATED)));
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {

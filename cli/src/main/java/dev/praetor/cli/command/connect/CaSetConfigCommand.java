@@ -26,7 +26,7 @@ public final class CaSetConfigCommand implements Command {
 
     private static final List<String> KEYS = List.of("Provider", "Config", "State", "ForceWithoutCrossSigning");
 
-    private final FlagSet flags = new FlagSet();
+    private final FlagSet flags = new FlagSet().withArguments(FlagSet.Arguments.REJECTED);
     private final Setting<String> file =
             flags.value("config-file", "The path of a JSON file with the new configuration. Required.");
     private final Setting<Boolean> force = flags.bool(

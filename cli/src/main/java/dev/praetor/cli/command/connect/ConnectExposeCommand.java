@@ -24,7 +24,7 @@ public final class ConnectExposeCommand implements Command {
 
     private static final String KIND = "ingress-gateway";
 
-    private final FlagSet flags = new FlagSet();
+    private final FlagSet flags = new FlagSet().withArguments(FlagSet.Arguments.REJECTED);
     private final Setting<String> gateway =
             flags.string("ingress-gateway", "", "Name of the ingress gateway. Required.");
     private final Setting<String> service = flags.string("service", "", "Name of the service to expose. Required.");

@@ -148,6 +148,13 @@ public record Change(Map<String, @Nullable Object> fields) {
                 || !Fields.number(before, "Flags").equals(Fields.number(after, "Flags"));
     }
 
+    /** Returns the key if its TTL or session has deleted it, and otherwise an empty string. A rollback skips it. */
+    String expiredKey() {
+        String cause = Fields.text(object("Author"), "Cause");
+        boolean ended = cause.equals(Author.TTL.cause()) || cause.equals(Author.SESSION);
+        return isKey() && text("Op").equals("delete") && ended ? text("Name") : "";
+    }
+
     private boolean isErased() {
         return (fields.get("Before") == null && !text("Op").equals("create"))
                 || (fields.get("After") == null && !text("Op").equals("delete"));

@@ -8,15 +8,19 @@ import dev.praetor.cli.client.ConsulClient;
 import dev.praetor.cli.client.PraetorFeatures;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.terminal.Terminal;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * One page of history records, newest first.
  *
  * @param index the server's index when it read the page
  * @param next the cursor of the next page, or empty
+ * @param excluded the selected prefixes whose changes a diff lacks
  */
-record HistoryPage(List<Change> changes, String index, String next) {
+record HistoryPage(List<Change> changes, String index, String next, List<String> excluded) {
 
     static final String PATH = "/v1/praetor/history";
     static final int MAX_RECORDS = 1_000;
@@ -38,7 +42,13 @@ record HistoryPage(List<Change> changes, String index, String next) {
         return new HistoryPage(
                 response.objects().stream().map(Change::new).toList(),
                 index,
-                response.headers().getOrDefault("x-praetor-next", ""));
+                response.headers().getOrDefault("x-praetor-next", ""),
+                Stream.of(response.headers()
+                                .getOrDefault("x-praetor-excluded", "")
+                                .split(",", -1))
+                        .filter(prefix -> !prefix.isEmpty())
+                        .map(prefix -> URLDecoder.decode(prefix, StandardCharsets.UTF_8))
+                        .toList());
     }
 
     /** Checks the response of a history endpoint. Only an agent without these endpoints responds with 404. */

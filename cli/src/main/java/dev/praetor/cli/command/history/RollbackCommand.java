@@ -8,9 +8,11 @@ import dev.praetor.cli.client.Target;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.Fields;
 import dev.praetor.cli.terminal.Terminal;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +32,9 @@ public final class RollbackCommand extends JournalCommand {
 
     /** The printed changes: their number, and the index of the state that they were computed on. */
     private record Plan(long changes, String index) {}
+
+    /** The lines about skipped keys that have been printed. Both the plan and the result name them. */
+    private final Set<String> skipped = new HashSet<>();
 
     public RollbackCommand() {
         super("rolling back", "Selects one key, or one config entry as KIND/NAME.");
@@ -92,11 +97,21 @@ public final class RollbackCommand extends JournalCommand {
             diff.with("until", Long.toUnsignedString(cas.get()));
         }
         HistoryPage page = HistoryPage.first(client, diff, terminal);
+        for (String prefix : page.excluded()) {
+            if (names.value().startsWith(prefix)) {
+                throw new ClientException("the prefix " + Change.quote(prefix)
+                        + " is excluded from history (history.exclude_prefixes), so only a snapshot can"
+                        + " restore its keys");
+            }
+            printExcluded(prefix, terminal);
+        }
         String index = cas.isGiven() ? Long.toUnsignedString(cas.get()) : page.index();
         long changes = 0;
         while (true) {
             for (Change change : page.changes()) {
-                if (change.needsUndo()) {
+                if (!change.expiredKey().isEmpty()) {
+                    printExpired(change.expiredKey(), terminal);
+                } else if (change.needsUndo()) {
                     change.printUndo(showValues.get(), terminal.out());
                     changes++;
                 }
@@ -115,6 +130,8 @@ public final class RollbackCommand extends JournalCommand {
         Target rollback = select("/v1/praetor/rollback").with("to", point).with("cas", plan.index());
         Map<String, @Nullable Object> result =
                 HistoryPage.requireSuccess(client.put(rollback)).object();
+        Fields.strings(result, "Expired").forEach(key -> printExpired(key, terminal));
+        Fields.strings(result, "Excluded").forEach(prefix -> printExcluded(prefix, terminal));
         String changed = Fields.number(result, "Changed");
         if (changed.equals("0")) {
             printUnchanged(point, terminal);
@@ -122,6 +139,23 @@ public final class RollbackCommand extends JournalCommand {
             terminal.out()
                     .println("Rolled back to index " + point + ": applied " + count(changed) + " at index "
                             + Fields.number(result, "Index") + ".");
+        }
+    }
+
+    private void printExpired(String key, Terminal terminal) {
+        printSkipped("skip key " + Change.quote(key) + ": its TTL or session has ended", terminal);
+    }
+
+    private void printExcluded(String prefix, Terminal terminal) {
+        printSkipped(
+                "skip prefix " + Change.quote(prefix)
+                        + ": it is excluded from history, so only a snapshot can restore it",
+                terminal);
+    }
+
+    private void printSkipped(String line, Terminal terminal) {
+        if (skipped.add(line)) {
+            terminal.out().println(line);
         }
     }
 

@@ -21,7 +21,7 @@ public final class IntentionListCommand implements Command {
 
     private static final int EXIT_NO_INTENTIONS = 2;
 
-    private final FlagSet flags = new FlagSet();
+    private final FlagSet flags = new FlagSet().withArguments(FlagSet.Arguments.TOLERATED);
     private final ReportFormat format = ReportFormat.extension(flags);
     private final ScopedRequests requests = ScopedRequests.forNamespace(flags);
 

@@ -1,13 +1,16 @@
 package dev.praetor.cli.command.kv;
 
+import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.json.JsonNumber;
 import dev.praetor.base.json.JsonSyntaxException;
 import dev.praetor.base.json.JsonTree;
+import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.format.JsonMismatch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * One key in a KV export. Field names are matched case-insensitively.
@@ -21,8 +24,9 @@ record ExportedEntry(String key, String flags, String value) {
      * Parses an export.
      *
      * @throws JsonSyntaxException with Go's message if the input is malformed
+     * @throws ClientException if an entry seems to misspell {@code value}
      */
-    static List<ExportedEntry> parse(byte[] data) {
+    static List<ExportedEntry> parse(byte[] data) throws ClientException {
         Object tree = JsonTree.parse(data);
         if (tree == null) {
             return List.of();
@@ -40,23 +44,26 @@ record ExportedEntry(String key, String flags, String value) {
         return List.copyOf(entries);
     }
 
-    private static ExportedEntry entry(Map<?, ?> fields) {
+    private static ExportedEntry entry(Map<?, ?> fields) throws ClientException {
         String key = "";
         String flags = "0";
-        String value = "";
+        String value = null;
+        String unknown = null;
         for (Map.Entry<?, ?> field : fields.entrySet()) {
             Object content = field.getValue();
-            if (content == null) {
-                continue;
-            }
             switch (String.valueOf(field.getKey()).toLowerCase(Locale.ROOT)) {
-                case "key" -> key = text(content, "key");
-                case "flags" -> flags = number(content);
-                case "value" -> value = text(content, "value");
-                default -> {}
+                case "key" -> key = content == null ? key : text(content, "key");
+                case "flags" -> flags = content == null ? flags : number(content);
+                case "value" ->
+                    value = content == null ? Objects.requireNonNullElse(value, "") : text(content, "value");
+                default -> unknown = String.valueOf(field.getKey());
             }
         }
-        return new ExportedEntry(key, flags, value);
+        if (value == null && unknown != null) {
+            throw new ClientException("Error! The entry for key " + GoQuote.quote(key) + " has the unknown field "
+                    + GoQuote.quote(unknown) + " and no \"value\", so it would empty the key. Nothing was imported");
+        }
+        return new ExportedEntry(key, flags, Objects.requireNonNullElse(value, ""));
     }
 
     private static String text(Object content, String field) {

@@ -21,7 +21,8 @@ public final class KvDeleteCommand implements Command {
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        String key = requests.parseKey(arguments, terminal);
+        List<String> rest = requests.parse(arguments, terminal);
+        String key = KvRequests.keyIn(rest, terminal);
         if (key.isEmpty() && !recurse.get()) {
             return terminal.fail("Error! Missing KEY argument");
         }
@@ -34,6 +35,9 @@ public final class KvDeleteCommand implements Command {
         }
         if (cas.get() && recurse.get()) {
             return terminal.fail("Cannot specify both -cas and -recurse!");
+        }
+        if (rest.isEmpty()) {
+            return terminal.fail("Error! Missing PREFIX argument. To delete every key, pass / as the prefix.");
         }
         return delete(requests.connect(terminal), key, terminal);
     }
@@ -76,7 +80,7 @@ public final class KvDeleteCommand implements Command {
                   $ praetor kv delete config/port
 
               With -recurse, it deletes every key that starts with the prefix. For example,
-              "foo" matches both "food" and "foo/bar".\
+              "foo" matches both "food" and "foo/bar". The prefix / matches every key.\
             """);
     }
 }

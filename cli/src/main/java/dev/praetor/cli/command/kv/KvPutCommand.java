@@ -68,6 +68,18 @@ public final class KvPutCommand implements Command {
         if (ttl.isGiven() && (acquire.get() || release.get())) {
             return fail(terminal, "Cannot use -ttl with -acquire or -release; use a session with a TTL instead");
         }
+        if (modifyIndex.get() != 0 && !cas.get()) {
+            return fail(
+                    terminal, "Cannot specify -modify-index without -cas, because the write would be unconditional");
+        }
+        if (!session.get().isEmpty() && !acquire.get() && !release.get()) {
+            return fail(
+                    terminal,
+                    "Cannot specify -session without -acquire or -release, because the write would ignore the lock");
+        }
+        if (cas.get() && (acquire.get() || release.get())) {
+            return fail(terminal, "Cannot use -cas with -acquire or -release. A transaction can combine conditions");
+        }
         ConsulClient client = requests.connect(terminal);
         if (key.startsWith("/")) {
             return fail(terminal, "Failed writing data: Invalid key. Key must not begin with a '/': " + key);

@@ -30,7 +30,10 @@ final class KvRequests {
 
     /** Parses the flags, and returns the optional key or prefix without a leading slash. */
     String parseKey(List<String> arguments, Terminal terminal) {
-        List<String> rest = parse(arguments, terminal);
+        return keyIn(parse(arguments, terminal), terminal);
+    }
+
+    static String keyIn(List<String> rest, Terminal terminal) {
         if (rest.size() > 1) {
             throw CommandSetup.abort(terminal, "Too many arguments (expected 1, got " + rest.size() + ")");
         }

@@ -4,14 +4,15 @@ import dev.praetor.base.go.GoQuote;
 import dev.praetor.cli.client.ClientException;
 import java.util.List;
 
-/** Rejects a plan whose deletions look like the result of an incomplete checkout. */
+/** Rejects a plan whose deletions look like the result of an incomplete checkout or a wrong directory. */
 final class PruneGuard {
 
-    /** In a smaller prefix, an ordinary change can delete most keys. */
+    /** In a smaller prefix, an ordinary change can delete most keys, but rarely all. */
     private static final int SIZABLE_KEYS = 10;
 
     private static final String ADVICE =
-            ". Check that the checkout is complete, including its submodules. If the deletion is intended, pass -force";
+            ". Check the directory, and that the checkout is complete, including its submodules. If the deletion is"
+                    + " intended, pass -force";
 
     private PruneGuard() {}
 
@@ -35,7 +36,7 @@ final class PruneGuard {
                 .filter(file -> stored.entries().containsKey(file.name()))
                 .count();
         long total = kept + deleted.size();
-        if (total >= SIZABLE_KEYS && deleted.size() > kept) {
+        if (deleted.size() > kept && (kept == 0 || total >= SIZABLE_KEYS)) {
             throw new ClientException("-prune would delete " + deleted.size() + " of " + total + " keys under "
                     + GoQuote.quote(stored.prefix()) + ADVICE);
         }

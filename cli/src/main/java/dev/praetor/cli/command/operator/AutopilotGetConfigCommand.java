@@ -19,7 +19,7 @@ public final class AutopilotGetConfigCommand implements Command {
 
     static final String PATH = "/v1/operator/autopilot/configuration";
 
-    private final FlagSet flags = new FlagSet();
+    private final FlagSet flags = new FlagSet().withArguments(FlagSet.Arguments.TOLERATED);
     private final ReportFormat format = ReportFormat.extension(flags);
     private final ScopedRequests requests = ScopedRequests.forDatacenter(flags);
 

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** {@code operator autopilot set-config}: updates the given autopilot settings with check-and-set. */
 public final class AutopilotSetConfigCommand implements Command {
 
-    private final FlagSet flags = new FlagSet();
+    private final FlagSet flags = new FlagSet().withArguments(FlagSet.Arguments.REJECTED);
     private final Setting<Boolean> cleanup =
             flags.boolValue("cleanup-dead-servers", "Whether autopilot removes failed servers: `true|false`.");
     private final Setting<Duration> contact = flags.durationValue(

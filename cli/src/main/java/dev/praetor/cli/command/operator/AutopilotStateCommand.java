@@ -35,7 +35,7 @@ public final class AutopilotStateCommand implements Command {
         {"Last Index", "LastIndex"},
     };
 
-    private final FlagSet flags = new FlagSet();
+    private final FlagSet flags = new FlagSet().withArguments(FlagSet.Arguments.TOLERATED);
     private final Setting<String> format = flags.string("format", "pretty", "Output format: pretty or json.");
     private final ScopedRequests requests = ScopedRequests.forDatacenter(flags);
 

@@ -11,7 +11,7 @@ import java.util.List;
 /** {@code operator finish-upgrade}: raises the cluster version to the newest. */
 public final class FinishUpgradeCommand implements Command {
 
-    private final FlagSet flags = new FlagSet();
+    private final FlagSet flags = new FlagSet().withArguments(FlagSet.Arguments.REJECTED);
     private final ScopedRequests requests = ScopedRequests.forDatacenter(flags);
 
     @Override

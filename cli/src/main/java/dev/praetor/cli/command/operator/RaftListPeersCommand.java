@@ -15,7 +15,7 @@ import java.util.List;
 /** {@code operator raft list-peers}: lists the Raft peers in configuration order. */
 public final class RaftListPeersCommand implements Command {
 
-    private final FlagSet flags = new FlagSet();
+    private final FlagSet flags = new FlagSet().withArguments(FlagSet.Arguments.TOLERATED);
     private final ReportFormat format = ReportFormat.extension(flags);
     private final ScopedRequests requests = ScopedRequests.forDatacenter(flags);
 

@@ -13,7 +13,7 @@ import java.util.List;
 /** {@code operator raft remove-peer}: removes a dead server from the Raft configuration. */
 public final class RaftRemovePeerCommand implements Command {
 
-    private final FlagSet flags = new FlagSet();
+    private final FlagSet flags = new FlagSet().withArguments(FlagSet.Arguments.REJECTED);
     private final Setting<String> address = flags.string("address", "", "Address (IP:port) of the server to remove.");
     private final Setting<String> id = flags.string("id", "", "Node ID of the server to remove.");
     private final ScopedRequests requests = ScopedRequests.forDatacenter(flags);

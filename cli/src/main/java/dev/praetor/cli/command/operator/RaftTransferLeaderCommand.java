@@ -14,7 +14,7 @@ import java.util.List;
 /** {@code operator raft transfer-leader}: transfers leadership to another server. */
 public final class RaftTransferLeaderCommand implements Command {
 
-    private final FlagSet flags = new FlagSet();
+    private final FlagSet flags = new FlagSet().withArguments(FlagSet.Arguments.REJECTED);
     private final Setting<String> id = flags.string("id", "", "Node ID of the server that should become the leader.");
     private final ScopedRequests requests = ScopedRequests.forDatacenter(flags);
 

@@ -29,7 +29,7 @@ abstract class PeeringCommand implements Command {
     private static final String PRETTY = "pretty";
     private static final String JSON = "json";
 
-    final FlagSet flags = new FlagSet();
+    final FlagSet flags = new FlagSet().withArguments(FlagSet.Arguments.REJECTED);
 
     private final ClientFlags client = new ClientFlags();
     private final ScopeFlags scope;

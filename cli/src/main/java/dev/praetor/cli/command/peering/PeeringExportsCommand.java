@@ -2,6 +2,7 @@ package dev.praetor.cli.command.peering;
 
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ConsulClient;
+import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.terminal.Terminal;
 import dev.praetor.model.peering.Peering;
@@ -19,6 +20,7 @@ final class PeeringExportsCommand extends PeeringCommand {
 
               Lists the services that are exported to a peer.\
             """);
+        flags.withArguments(FlagSet.Arguments.TOLERATED);
         acceptFormat();
     }
 

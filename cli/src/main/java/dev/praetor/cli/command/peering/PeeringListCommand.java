@@ -3,6 +3,7 @@ package dev.praetor.cli.command.peering;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ConsulClient;
 import dev.praetor.cli.client.Target;
+import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.format.Table;
 import dev.praetor.cli.terminal.Terminal;
 import dev.praetor.model.peering.Peering;
@@ -20,6 +21,7 @@ final class PeeringListCommand extends PeeringCommand {
 
               Lists the peerings of this cluster with their states.\
             """);
+        flags.withArguments(FlagSet.Arguments.TOLERATED);
         acceptFormat();
     }
 

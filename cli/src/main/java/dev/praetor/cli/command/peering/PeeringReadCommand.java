@@ -2,6 +2,7 @@ package dev.praetor.cli.command.peering;
 
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ConsulClient;
+import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.terminal.Terminal;
 import dev.praetor.model.peering.Peering;
@@ -36,6 +37,7 @@ final class PeeringReadCommand extends PeeringCommand {
 
               Shows a peering and the activity of its stream.\
             """);
+        flags.withArguments(FlagSet.Arguments.TOLERATED);
         acceptFormat();
     }
 

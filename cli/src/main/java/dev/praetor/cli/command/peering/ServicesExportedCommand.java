@@ -3,6 +3,7 @@ package dev.praetor.cli.command.peering;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ConsulClient;
 import dev.praetor.cli.client.Target;
+import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.Table;
 import dev.praetor.cli.terminal.Terminal;
@@ -23,6 +24,7 @@ final class ServicesExportedCommand extends PeeringCommand {
 
               Lists the exported services and their consumers. Wildcards are expanded.\
             """);
+        flags.withArguments(FlagSet.Arguments.TOLERATED);
         acceptFormat();
         acceptDatacenter();
     }

@@ -36,7 +36,10 @@ public final class ServicesDeregisterCommand implements Command {
         if (!files.isEmpty() && hasId) {
             return terminal.fail("Service deregistration requires arguments or -id, not both.");
         }
-        if (!node.get().isEmpty()) {
+        if (node.isGiven() && node.get().isEmpty()) {
+            return terminal.fail("-node must not be empty. Omit it for the agent's own node.");
+        }
+        if (node.isGiven()) {
             return deregisterFromNode(terminal);
         }
         List<Map<String, Object>> services;
@@ -72,8 +75,7 @@ public final class ServicesDeregisterCommand implements Command {
     private int deregister(ConsulClient agent, List<Map<String, Object>> services, Terminal terminal) {
         for (Map<String, Object> service : services) {
             String name = ServiceFiles.text(service, "name");
-            String explicitId = ServiceFiles.text(service, "id");
-            String serviceId = explicitId.isEmpty() ? name : explicitId;
+            String serviceId = ServiceFiles.id(service);
             if (serviceId.isEmpty()) {
                 continue;
             }

@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** {@code services register}: registers services with the agent, from configuration files or from flags. */
@@ -48,11 +49,17 @@ public final class ServicesRegisterCommand implements Command {
         if (!files.isEmpty() && hasName) {
             return terminal.fail("Service registration requires arguments or -id, not both.");
         }
+        if (!files.isEmpty()
+                && Stream.of(address, id, kind, meta, port, socket, tags, taggedAddresses)
+                        .anyMatch(Setting::isGiven)) {
+            return terminal.fail(
+                    "Flags such as -id and -port cannot change a service from a file. Put the values in the file.");
+        }
         List<Body> bodies;
         try {
             bodies = hasName
                     ? List.of(new Body(name.get(), ServiceRegistrationBody.json(fromFlags())))
-                    : ServiceFiles.read(files, terminal).stream()
+                    : ServiceFiles.readWithChecks(files, terminal).stream()
                             .map(each -> new Body(ServiceFiles.text(each, "name"), ServiceRegistrationBody.body(each)))
                             .toList();
         } catch (ConfigException e) {

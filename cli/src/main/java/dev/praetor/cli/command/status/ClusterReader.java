@@ -90,18 +90,33 @@ final class ClusterReader {
 
     private List<Finding> faults(Reads.Pending doctor) {
         try {
-            return Fields.objects(doctor.get().json()).stream()
-                    .map(ClusterReader::finding)
-                    .filter(Finding::isFault)
-                    .toList();
+            return faultsIn(doctor.get().json());
         } catch (ClientException e) {
             if (e.status() == 400 && !reads.isLocal()) {
                 reads.miss(FINDINGS, "they cover only the agent's datacenter; omit -datacenter to see them");
             } else {
                 missForOperators(FINDINGS, e);
             }
+            return e.status() == 403 ? redactedFaults() : List.of();
+        }
+    }
+
+    /** A failure adds nothing to the warning about the missing permission. */
+    private List<Finding> redactedFaults() {
+        try {
+            return faultsIn(reads.start(new Target(ReportReader.DOCTOR).with("redacted", ""))
+                    .get()
+                    .json());
+        } catch (ClientException unavailable) {
             return List.of();
         }
+    }
+
+    private static List<Finding> faultsIn(@Nullable Object findings) {
+        return Fields.objects(findings).stream()
+                .map(ClusterReader::finding)
+                .filter(Finding::isFault)
+                .toList();
     }
 
     private static Finding finding(Map<String, @Nullable Object> json) {

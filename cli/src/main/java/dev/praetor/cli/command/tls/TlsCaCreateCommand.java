@@ -26,7 +26,7 @@ public final class TlsCaCreateCommand implements Command {
 
     private static final int DEFAULT_DAYS = 365;
 
-    private final FlagSet flags = new FlagSet();
+    private final FlagSet flags = new FlagSet().withArguments(FlagSet.Arguments.REJECTED);
     private final Setting<Long> days = flags.integer("days", 1825, "Number of days for which the CA is valid.");
     private final Setting<String> domain = flags.string(
             "domain",

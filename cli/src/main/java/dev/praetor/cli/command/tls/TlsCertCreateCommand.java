@@ -32,7 +32,7 @@ public final class TlsCertCreateCommand implements Command {
     /** How many numeric suffixes to try when looking for an unused file name. */
     private static final int MAX_FILE_NUMBER = 10_000;
 
-    private final FlagSet flags = new FlagSet();
+    private final FlagSet flags = new FlagSet().withArguments(FlagSet.Arguments.REJECTED);
     private final Setting<Boolean> server = flags.bool("server", "Creates a certificate for a server agent.");
     private final Setting<Boolean> client = flags.bool("client", "Creates a certificate for a client agent.");
     private final Setting<Boolean> cli = flags.bool("cli", "Creates a certificate for the command-line interface.");

@@ -23,7 +23,7 @@ public final class TroubleshootPortsCommand implements Command {
     private static final int TIMEOUT_MILLIS = 5_000;
     private static final int MAX_PORT = 65_535;
 
-    private final FlagSet flags = new FlagSet();
+    private final FlagSet flags = new FlagSet().withArguments(FlagSet.Arguments.TOLERATED);
     private final Setting<String> host = flags.string("host", "", "The host to connect to. Required.");
     private final Setting<String> ports =
             flags.string("ports", "", "The ports to test, separated by commas. Defaults to " + DEFAULT_PORTS + ".");

@@ -24,7 +24,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /** {@code watch}: prints the current result of a query, or runs a handler with it immediately and after each change. */
 public final class WatchCommand implements Command {
 
-    private final FlagSet commandFlags = ReportFormat.alwaysJson(new FlagSet().withChildAt(0));
+    private final FlagSet commandFlags = ReportFormat.alwaysJson(
+            new FlagSet().withArguments(FlagSet.Arguments.TOLERATED).withChildAt(0));
     private final WatchFlags watchFlags = new WatchFlags(commandFlags);
     private final Setting<Boolean> shell = commandFlags.bool(
             "shell", true, "Runs the handler through the shell named by SHELL, or /bin/sh if it is not set.");

@@ -37,6 +37,41 @@ class HistoryCommandsTest {
     }
 
     @Test
+    void rollbackSkipsAndListsKeysThatEndedByThemselves() {
+        String session =
+                AGENT.put("/v1/session/create", "{\"Behavior\": \"delete\"}").split("\"", -1)[3];
+        put("ended/holder?acquire=" + session, "me");
+        put("ended/price", "25");
+        String good = put("ended/flag?ttl=1s", "on");
+        put("ended/price", "0.25");
+        AGENT.put("/v1/session/destroy/" + session, "");
+        await().until(() -> !AGENT.get("/v1/kv/ended/?keys").contains("flag"));
+
+        assertThat(run("rollback -prefix=ended/ -yes -to=" + good).out())
+                .containsOnlyOnce("skip key ended/flag: its TTL or session has ended\n")
+                .containsOnlyOnce("skip key ended/holder")
+                .contains("applied 1 change");
+        assertThat(run("kv get -recurse ended/").out()).isEqualTo("ended/price:25\n");
+    }
+
+    @Test
+    void rollbackFailsForAnExcludedPrefixAndNamesThoseThatItSkips() {
+        put("vault/core", "x");
+        String good = put("vase", "x");
+        AGENT.delete("/v1/kv/va?recurse");
+
+        for (String confirmation : List.of("", " -yes")) {
+            Run excluded = run("rollback -prefix=vault/ -to=" + good + confirmation);
+            assertThat(excluded.code()).isEqualTo(1);
+            assertThat(excluded.error()).contains("excluded from history");
+            assertThat(run("rollback -prefix=va -to=" + good + confirmation).out())
+                    .containsOnlyOnce("skip prefix vault/: it is excluded from history")
+                    .doesNotContain("_rexec/");
+        }
+        assertThat(run("kv get -recurse va").out()).isEqualTo("vase:x\n");
+    }
+
+    @Test
     void rollbackPrintsItsChangesAndAppliesThemOnlyWhenConfirmed() {
         put("undo/changed", "a\nb");
         String good = put("undo/deleted", "kept");

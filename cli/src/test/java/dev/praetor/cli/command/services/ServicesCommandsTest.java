@@ -38,6 +38,23 @@ class ServicesCommandsTest {
     }
 
     @Test
+    void registersATopLevelCheckWithItsServiceOrNothing() throws IOException {
+        String definitions = "service { name = \"web\" }\ncheck { name = \"up\" service_id = \"%s\" ttl = \"5s\" }";
+        assertThat(agent.run("services", "register", file("other.hcl", definitions.formatted("db")))
+                        .error())
+                .contains("the check \"up\" belongs to no service in these files");
+        assertThat(agent.run("services", "register", file("empty.hcl", "")).code())
+                .isEqualTo(1);
+        assertThat(agent.requests()).isEmpty();
+
+        agent.run("services", "register", file("web.hcl", definitions.formatted("web")));
+        assertThat(agent.requests())
+                .singleElement()
+                .asString()
+                .contains("\"Checks\":[{\"CheckID\":\"up\",\"Name\":\"up\",\"TTL\":\"5s\"}]");
+    }
+
+    @Test
     void registersFromFlags() {
         assertThat(agent.run("services", "register", "-name=x"))
                 .isEqualTo(new CommandResult(0, "Registered service: x\n", ""));
@@ -154,11 +171,12 @@ class ServicesCommandsTest {
     }
 
     @Test
-    void registersADirectoryAndNothingForEmptyFiles() throws IOException {
+    void registersADirectoryUnlessAllItsFilesAreEmpty() throws IOException {
         file("1.json", "{}");
         file("2.json", "");
         file("3.hcl", "\n");
-        assertThat(agent.run("services", "register", directory.toString())).isEqualTo(new CommandResult(0, "", ""));
+        assertThat(agent.run("services", "register", directory.toString()).error())
+                .contains("found no service definition in " + directory);
         file("4.json", "{\"service\":{\"name\":\"x\"}}");
         assertThat(agent.run("services", "register", directory.toString()).out())
                 .isEqualTo("Registered service: x\n");

@@ -204,6 +204,26 @@ final class StatusCommandTest {
     }
 
     @Test
+    void reportsTheLevelOfAServerProblemWithoutOperatorRead() {
+        String shop = "0b6f1c52-7d3e-4a89-b1c4-5e2f8a9d3c71";
+        agent.put(
+                "/v1/acl/token?token=root",
+                "{\"SecretID\": \"" + shop + "\", \"ServiceIdentities\": [{\"ServiceName\": \"shop\"}]}");
+        assertThat(status(shop).code()).isZero();
+
+        put("/v1/kv/lock", "");
+        put("/v1/praetor/backup", """
+            {"LockKey": "lock", "Interval": 1000000000, "Destinations": [{"Destination": "/private", "LastError": "full"}]}\
+            """);
+
+        String summary = "1 doctor check is reporting warnings (servers). ACLs hide the health of the servers.";
+        await().until(() -> agentsVerdict(shop).equals(summary));
+        Run failing = status(shop);
+        assertThat(failing.code()).isEqualTo(1);
+        assertThat(failing.out()).startsWith(summary).doesNotContain("/private");
+    }
+
+    @Test
     void neverPassesWhatAclsHide() {
         instance("a", "web", "passing", "");
         instance("a", "billing", "critical", "");

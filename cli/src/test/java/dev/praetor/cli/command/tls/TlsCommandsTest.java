@@ -82,7 +82,7 @@ class TlsCommandsTest {
     void createsACaWithoutOverwriting() throws Exception {
         String file = path("consul-agent-ca.pem");
         String key = path("consul-agent-ca-key.pem");
-        String[] command = {"tls", "ca", "create", "-domain", path("consul"), "ignored"};
+        String[] command = {"tls", "ca", "create", "-domain", path("consul")};
         Run first = run(command);
         assertThat(first.out()).isEqualTo("==> Saved " + file + "\n==> Saved " + key + "\n");
         assertThat(first.error()).isEmpty();

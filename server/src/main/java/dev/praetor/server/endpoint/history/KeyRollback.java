@@ -3,26 +3,37 @@ package dev.praetor.server.endpoint.history;
 import dev.praetor.base.Bytes;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
+import dev.praetor.model.history.Author;
 import dev.praetor.model.history.HistoryKind;
 import dev.praetor.model.history.HistoryObjects;
 import dev.praetor.model.history.HistoryRecord;
 import dev.praetor.model.history.NameFilter;
 import dev.praetor.model.history.RollbackRequest;
+import dev.praetor.model.history.RollbackResponse;
 import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.protocol.auth.Permissions;
+import dev.praetor.server.endpoint.AclFilters;
 import dev.praetor.server.journal.JournalView;
 import dev.praetor.server.journal.PastStates;
+import dev.praetor.server.journal.Range;
 import dev.praetor.server.journal.ReadBudget;
+import dev.praetor.server.journal.Section;
 import dev.praetor.server.journal.Selection;
 import dev.praetor.state.kv.KeyReads;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Plans the transaction that restores the values and flags of keys. */
 record KeyRollback(JournalView view, RollbackRequest request, Permissions permissions, boolean keyList) {
+
+    private static final int SET_ENTRY_BYTES = 80;
 
     WritePlan plan() {
         NameFilter keys = request.names();
@@ -30,19 +41,50 @@ record KeyRollback(JournalView view, RollbackRequest request, Permissions permis
         Selection selection = Selection.of(keys, HistoryKind.KEY);
         @Unsigned long to = view.resolveTarget(request.to(), selection.sections());
         view.requireNoRestore(to);
-        if (!keys.prefix()) {
-            view.requireIncluded(keys.name(), to);
-        }
+        view.requireIncluded(keys.name(), to);
         RecordAccess access = RecordAccess.of(permissions.authorizer(), keys, keyList);
         // Before reading, because a plan from incomplete records could fail with a misleading error.
         requireNotEvicted(selection, to, access);
         KeyBatch batch = new KeyBatch(view.state(), "rollback", "Nothing was rolled back");
-        Collection<HistoryRecord> changes = changesToUndo(selection, to, access, batch);
+        List<String> expired = new ArrayList<>();
+        Collection<HistoryRecord> changes = changesToUndo(selection, to, access, batch, expired);
         requireNotEvicted(selection, to, access);
         PastStates.requireValues(view, selection, changes, permissions.authorizer());
         CasGuard.requireUnchanged(view, request, selection, access::isVisible);
         changes.forEach(change -> undo(change, batch));
-        return batch.toPlan(view.index());
+        WritePlan plan = batch.toPlan(view.index());
+        List<String> excluded = excludedPrefixes(view, keys, to, permissions);
+        return new WritePlan(plan.index(), plan.changed(), plan.command(), excluded, List.copyOf(expired));
+    }
+
+    /** Returns the prefixes among the selected keys whose changes after an index are unknown, unless ACLs hide them. */
+    static List<String> excludedPrefixes(
+            JournalView view, NameFilter keys, @Unsigned long since, Permissions permissions) {
+        return view.excludedAfter(since).stream()
+                .filter(prefix ->
+                        (keys.prefix() && keys.matches(prefix)) || keys.name().startsWith(prefix))
+                .filter(prefix ->
+                        AclFilters.allowsSomeKey(permissions.authorizer(), Access.READ, new NameFilter(prefix, true)))
+                .map(Bytes::utf8)
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** Returns the missing keys that a TTL or session has deleted since an index. Writing them would make them permanent. */
+    private Set<Bytes> endedKeys(Selection selection, @Unsigned long to, ReadBudget budget) {
+        Set<Bytes> ended = new HashSet<>();
+        view.scan(Section.KEYS, selection, Range.of(to, view.index(), false), record -> {
+            String cause = record.author().cause();
+            if (!record.op().existsAfter()
+                    && (cause.equals(Author.TTL.cause()) || cause.equals(Author.SESSION))
+                    && KeyReads.get(view.state(), record.name()) == null
+                    && ended.add(record.name())) {
+                budget.charge((long) SET_ENTRY_BYTES + record.name().length());
+            }
+            return true;
+        });
+        return ended;
     }
 
     /** An evicted key may differ from its value at the point, so the rollback could not leave it alone either. */
@@ -73,11 +115,19 @@ record KeyRollback(JournalView view, RollbackRequest request, Permissions permis
         }
     }
 
-    /** Keeps only the keys that differ, and stops at the first one that is denied or exceeds a limit. */
+    /** Keeps only the keys that differ, lists those that have expired, and stops at the first one that is denied or exceeds a limit. */
     private Collection<HistoryRecord> changesToUndo(
-            Selection selection, @Unsigned long to, RecordAccess access, KeyBatch batch) {
+            Selection selection, @Unsigned long to, RecordAccess access, KeyBatch batch, List<String> expired) {
+        ReadBudget budget = new ReadBudget();
+        Set<Bytes> ended = endedKeys(selection, to, budget);
         Function<HistoryRecord, @Nullable HistoryRecord> admit = change -> {
             if (!differsNow(change)) {
+                return null;
+            }
+            if (ended.contains(change.name())) {
+                if (access.isKeyVisible(change.name()) && expired.size() < RollbackResponse.MAX_EXPIRED) {
+                    expired.add(change.name().utf8());
+                }
                 return null;
             }
             requireWrite(change.name(), access);
@@ -88,8 +138,7 @@ record KeyRollback(JournalView view, RollbackRequest request, Permissions permis
             batch.charge(change.name(), value);
             return change;
         };
-        return view.firstChanges(selection, to, _ -> true, admit, new ReadBudget())
-                .values();
+        return view.firstChanges(selection, to, _ -> true, admit, budget).values();
     }
 
     private void requireWrite(Bytes key, RecordAccess access) {

@@ -163,6 +163,9 @@ record ListHistory(JournalReads reads, ServerContext context) implements Service
                 count,
                 permissions.authorizer().fingerprint(),
                 repeats,
+                request.diff() && selection.sections().contains(Section.KEYS)
+                        ? KeyRollback.excludedPrefixes(view, selection.names(), since, permissions)
+                        : List.of(),
                 context.watches().metaSource().meta(reached));
     }
 

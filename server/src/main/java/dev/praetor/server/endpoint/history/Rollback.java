@@ -58,7 +58,7 @@ record Rollback(JournalReads reads, Proposals proposals, PrimarySettings primary
     private static Reply<RollbackResponse> apply(Proposals proposals, WritePlan plan) {
         Command command = plan.command();
         if (command == null) {
-            return Reply.of(new RollbackResponse(plan.index(), 0));
+            return Reply.of(new RollbackResponse(plan.index(), 0, plan.excluded(), plan.expired()));
         }
         return proposals.propose(command.type(), command.request(), "").map(applied -> {
             if (Boolean.FALSE.equals(applied.result())
@@ -66,7 +66,7 @@ record Rollback(JournalReads reads, Proposals proposals, PrimarySettings primary
                 throw JournalReads.toRpcError(HistoryException.conflict(
                         "Nothing was rolled back: the objects changed after the rollback was planned"));
             }
-            return new RollbackResponse(applied.index(), plan.changed());
+            return new RollbackResponse(applied.index(), plan.changed(), plan.excluded(), plan.expired());
         });
     }
 

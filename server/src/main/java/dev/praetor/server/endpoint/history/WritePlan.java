@@ -6,6 +6,7 @@ import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.journal.JournalView;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.precondition.Precondition;
+import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -16,9 +17,15 @@ import org.jspecify.annotations.Nullable;
  * @param index the index of the state that it was planned on
  * @param changed the number of objects that it changes
  * @param command null if nothing has to change
+ * @param excluded the prefixes that a rollback skips
+ * @param expired the keys that a rollback skips
  */
 record WritePlan(
-        @Unsigned long index, int changed, @Nullable Command command) {
+        @Unsigned long index, int changed, @Nullable Command command, List<String> excluded, List<String> expired) {
+
+    WritePlan(@Unsigned long index, int changed, @Nullable Command command) {
+        this(index, changed, command, List.of(), List.of());
+    }
 
     /**
      * Plans a write and applies it. Conflicting writes wait while the final plan is made and applied.

@@ -4,6 +4,7 @@ import dev.praetor.consensus.Consensus;
 import dev.praetor.protocol.KvMethods;
 import dev.praetor.server.endpoint.LockDelays;
 import dev.praetor.server.endpoint.Proposals;
+import dev.praetor.server.endpoint.StoreDeletion;
 import dev.praetor.server.module.CommitListeners;
 import dev.praetor.server.module.ModuleRegistry;
 import dev.praetor.server.module.ServerContext;
@@ -12,6 +13,7 @@ import dev.praetor.server.settings.ServerSettings;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.kv.Tombstones;
 import java.time.Duration;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The KV store: its methods, the expiry of keys and the reaping of tombstones. */
@@ -19,10 +21,12 @@ public final class KvModule implements ServerModule {
 
     private final DeletionMark deletions = new DeletionMark();
     private final LockDelays lockDelays;
+    private final Function<ServerContext, StoreDeletion> storeDeletion;
     private volatile @Nullable KeyExpirer expirer;
     private volatile @Nullable FollowerReads followers;
 
-    public KvModule(LockDelays lockDelays) {
+    public KvModule(LockDelays lockDelays, Function<ServerContext, StoreDeletion> storeDeletion) {
+        this.storeDeletion = storeDeletion;
         this.lockDelays = lockDelays;
     }
 
@@ -63,7 +67,7 @@ public final class KvModule implements ServerModule {
         Watches watches = context.watches();
         Proposals proposals = context.proposals();
         boolean keyList = settings.acl().keyList();
-        registry.method(KvMethods.APPLY, new KvsApply(proposals, lockDelays));
+        registry.method(KvMethods.APPLY, new KvsApply(proposals, lockDelays, storeDeletion.apply(context)));
         registry.method(KvMethods.GET, new KvsGet(consensus, watches, true));
         registry.method(KvMethods.SET_EXPIRING, new KvsSetExpiring(proposals, context.clock()));
         registry.method(KvMethods.PAGE, new KvsPage(consensus, watches, keyList));

@@ -10,6 +10,7 @@ import dev.praetor.server.dispatch.TicketedWrite;
 import dev.praetor.server.endpoint.LockDelays;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.endpoint.Responses;
+import dev.praetor.server.endpoint.StoreDeletion;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.modules.MessageType;
 import java.util.List;
@@ -20,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * returns false (wire-rpc.md section 5). Acquiring a key during its lock delay returns false for any session, without
  * proposing a command (semantics.md 2.6, 2.9).
  */
-public record KvsApply(Proposals proposals, LockDelays lockDelays) implements TicketedWrite<KVSRequest, Boolean> {
+public record KvsApply(Proposals proposals, LockDelays lockDelays, StoreDeletion storeDeletion)
+        implements TicketedWrite<KVSRequest, Boolean> {
 
     private static final String DELETE_TREE = "delete-tree";
     private static final String LOCK = "lock";
@@ -36,6 +38,9 @@ public record KvsApply(Proposals proposals, LockDelays lockDelays) implements Ti
                 request.op(),
                 RestoredCas.translate(request.dirEnt(), proposals.state()),
                 Responses.NO_TOKEN);
+        if (StoreDeletion.isRequested(request.op(), request.dirEnt())) {
+            return storeDeletion.prepare().then(_ -> write(proposals, command, permissions));
+        }
         return request.op().equals(LOCK) ? acquire(command, permissions) : write(proposals, command, permissions);
     }
 

@@ -11,6 +11,7 @@ import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.dispatch.TicketedWrite;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.endpoint.Responses;
+import dev.praetor.server.endpoint.StoreDeletion;
 import dev.praetor.server.endpoint.mesh.VirtualIpActivation;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.modules.MessageType;
@@ -28,8 +29,10 @@ public final class TxnApply implements TicketedWrite<TxnRequest, TxnResponse> {
     private final Proposals proposals;
     private final TransactionRules rules;
     private final VirtualIpActivation virtualIps;
+    private final StoreDeletion storeDeletion;
 
-    TxnApply(Proposals proposals, TransactionRules rules, VirtualIpActivation virtualIps) {
+    TxnApply(Proposals proposals, TransactionRules rules, VirtualIpActivation virtualIps, StoreDeletion storeDeletion) {
+        this.storeDeletion = storeDeletion;
         this.proposals = proposals;
         this.rules = rules;
         this.virtualIps = virtualIps;
@@ -38,6 +41,21 @@ public final class TxnApply implements TicketedWrite<TxnRequest, TxnResponse> {
     @Override
     public Reply<RpcResponse<TxnResponse>> call(TxnRequest request, Permissions permissions) {
         TransactionRules.Prepared prepared = rules.prepare(request.ops(), permissions, proposals.state());
+        boolean deletesAll = prepared.errors().isEmpty()
+                && prepared.operations().stream()
+                        .anyMatch(operation -> operation.kv() != null
+                                && StoreDeletion.isRequested(
+                                        operation.kv().verb(), operation.kv().dirEnt()));
+        return deletesAll
+                ? storeDeletion
+                        .prepare()
+                        .then(_ -> apply(
+                                request, rules.prepare(request.ops(), permissions, proposals.state()), permissions))
+                : apply(request, prepared, permissions);
+    }
+
+    private Reply<RpcResponse<TxnResponse>> apply(
+            TxnRequest request, TransactionRules.Prepared prepared, Permissions permissions) {
         TxnRequest command = new TxnRequest(request.datacenter(), prepared.operations(), Responses.NO_TOKEN);
         List<Precondition> preconditions = prepared.errors().isEmpty()
                 ? rules.preconditions(new Command(MessageType.TXN, command), prepared.operations(), permissions)

@@ -451,12 +451,13 @@ class HistoryMethodsTest {
         put("other", "2");
         assertThat(rollBack(ROOT, "app/", good, ", 'Checked': true, 'Cas': " + bad)
                         .value())
-                .isEqualTo(new RollbackResponse(bad + 2, 3));
+                .isEqualTo(new RollbackResponse(bad + 2, 3, List.of(), List.of()));
         assertThat(values("")).isEqualTo("app/changed=1 app/deleted=1 app/same=1 other=2");
         assertThat(records("key").subList(0, 3))
                 .allMatch(record ->
                         record.index() == index() && record.author().cause().equals("rollback"));
-        assertThat(rollBack(ROOT, "app/", good, "").value()).isEqualTo(new RollbackResponse(bad + 2, 0));
+        assertThat(rollBack(ROOT, "app/", good, "").value())
+                .isEqualTo(new RollbackResponse(bad + 2, 0, List.of(), List.of()));
     }
 
     @Test

@@ -5,6 +5,7 @@ import dev.praetor.cli.command.acl.AclAgent;
 import dev.praetor.cli.command.acl.AclCommand;
 import dev.praetor.cli.command.acl.AclFailure;
 import dev.praetor.cli.command.acl.AclOutput;
+import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 
 /** {@code acl binding-rule list}. */
@@ -12,6 +13,10 @@ public final class BindingRuleListCommand extends AclCommand {
 
     private final Setting<String> method = flags.string("method", "", "Lists only the rules of this auth method.");
     private final AclOutput output = new AclOutput(flags, BindingRuleCreateCommand.META);
+
+    public BindingRuleListCommand() {
+        flags.withArguments(FlagSet.Arguments.TOLERATED);
+    }
 
     @Override
     protected void execute(AclAgent agent) throws AclFailure {

@@ -4,6 +4,7 @@ import dev.praetor.cli.command.acl.AclAgent;
 import dev.praetor.cli.command.acl.AclCommand;
 import dev.praetor.cli.command.acl.AclFailure;
 import dev.praetor.cli.command.acl.AclOutput;
+import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.terminal.Terminal;
 import java.util.List;
 
@@ -12,6 +13,10 @@ public final class BindingRuleReadCommand extends AclCommand {
 
     private final BindingRuleId id = new BindingRuleId(flags, "read");
     private final AclOutput output = new AclOutput(flags, BindingRuleCreateCommand.META);
+
+    public BindingRuleReadCommand() {
+        flags.withArguments(FlagSet.Arguments.TOLERATED);
+    }
 
     @Override
     protected void check(List<String> arguments, Terminal terminal) throws AclFailure {

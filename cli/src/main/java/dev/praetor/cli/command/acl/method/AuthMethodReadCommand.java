@@ -5,6 +5,7 @@ import dev.praetor.cli.command.acl.AclAgent;
 import dev.praetor.cli.command.acl.AclCommand;
 import dev.praetor.cli.command.acl.AclFailure;
 import dev.praetor.cli.command.acl.AclOutput;
+import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.terminal.Terminal;
 import java.util.List;
@@ -26,6 +27,10 @@ public final class AuthMethodReadCommand extends AclCommand {
         if (name.get().isEmpty()) {
             throw new AclFailure("Must specify the -name parameter");
         }
+    }
+
+    public AuthMethodReadCommand() {
+        flags.withArguments(FlagSet.Arguments.TOLERATED);
     }
 
     @Override

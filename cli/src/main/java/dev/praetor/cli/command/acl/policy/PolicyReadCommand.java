@@ -6,6 +6,7 @@ import dev.praetor.cli.command.acl.AclCommand;
 import dev.praetor.cli.command.acl.AclFailure;
 import dev.praetor.cli.command.acl.AclOutput;
 import dev.praetor.cli.command.acl.PolicyView;
+import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.terminal.Terminal;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,10 @@ public final class PolicyReadCommand extends AclCommand {
 
     private final PolicySelector selector = new PolicySelector(flags, "read", "Name of the policy to show.");
     private final AclOutput output = new AclOutput(flags, PolicyCreateCommand.META);
+
+    public PolicyReadCommand() {
+        flags.withArguments(FlagSet.Arguments.TOLERATED);
+    }
 
     @Override
     protected void check(List<String> arguments, Terminal terminal) throws AclFailure {

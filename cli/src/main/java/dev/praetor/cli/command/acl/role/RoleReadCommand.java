@@ -7,6 +7,7 @@ import dev.praetor.cli.command.acl.AclFailure;
 import dev.praetor.cli.command.acl.AclKind;
 import dev.praetor.cli.command.acl.AclOutput;
 import dev.praetor.cli.command.acl.RoleView;
+import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.terminal.Terminal;
 import java.util.List;
@@ -19,6 +20,10 @@ public final class RoleReadCommand extends AclCommand {
     private final Setting<String> id = flags.string("id", "", "ID of the role to show. A unique prefix is accepted.");
     private final Setting<String> name = flags.string("name", "", "Name of the role to show.");
     private final AclOutput output = new AclOutput(flags, RoleCreateCommand.META);
+
+    public RoleReadCommand() {
+        flags.withArguments(FlagSet.Arguments.TOLERATED);
+    }
 
     @Override
     protected void check(List<String> arguments, Terminal terminal) throws AclFailure {

@@ -4,6 +4,7 @@ import dev.praetor.cli.client.Target;
 import dev.praetor.cli.command.acl.AclAgent;
 import dev.praetor.cli.command.acl.AclCommand;
 import dev.praetor.cli.command.acl.AclFailure;
+import dev.praetor.cli.flag.FlagSet;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +13,10 @@ import org.jspecify.annotations.Nullable;
 public final class TemplatedPolicyListCommand extends AclCommand {
 
     private final TemplateOutput output = new TemplateOutput(flags);
+
+    public TemplatedPolicyListCommand() {
+        flags.withArguments(FlagSet.Arguments.TOLERATED);
+    }
 
     @Override
     protected void execute(AclAgent agent) throws AclFailure {

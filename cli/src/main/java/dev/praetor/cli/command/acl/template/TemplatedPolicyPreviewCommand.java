@@ -8,6 +8,7 @@ import dev.praetor.cli.command.acl.AclOutput;
 import dev.praetor.cli.command.acl.GrantFlags;
 import dev.praetor.cli.command.acl.PolicyView;
 import dev.praetor.cli.command.acl.TemplatedPolicies;
+import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.Fields;
 import dev.praetor.cli.terminal.Terminal;
@@ -25,6 +26,10 @@ public final class TemplatedPolicyPreviewCommand extends AclCommand {
             flags.string("file", "", "HCL or JSON file that contains one templated policy and its variables.");
     private final Setting<List<String>> variables = GrantFlags.variables(flags, "-name flag");
     private final AclOutput output = new AclOutput(flags);
+
+    public TemplatedPolicyPreviewCommand() {
+        flags.withArguments(FlagSet.Arguments.TOLERATED);
+    }
 
     @Override
     protected void check(List<String> arguments, Terminal terminal) throws AclFailure {

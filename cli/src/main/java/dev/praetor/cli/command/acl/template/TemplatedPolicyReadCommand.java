@@ -4,6 +4,7 @@ import dev.praetor.cli.client.Target;
 import dev.praetor.cli.command.acl.AclAgent;
 import dev.praetor.cli.command.acl.AclCommand;
 import dev.praetor.cli.command.acl.AclFailure;
+import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.Fields;
 import dev.praetor.cli.terminal.Terminal;
@@ -17,6 +18,10 @@ public final class TemplatedPolicyReadCommand extends AclCommand {
     private final Setting<String> name = flags.string("name", "", "Name of the templated policy to show.");
     private final Setting<Boolean> meta = flags.bool("meta", "Also shows the variable schema and the raw template.");
     private final TemplateOutput output = new TemplateOutput(flags);
+
+    public TemplatedPolicyReadCommand() {
+        flags.withArguments(FlagSet.Arguments.TOLERATED);
+    }
 
     @Override
     protected void check(List<String> arguments, Terminal terminal) throws AclFailure {

@@ -7,6 +7,7 @@ import dev.praetor.cli.command.acl.AclFailure;
 import dev.praetor.cli.command.acl.AclOutput;
 import dev.praetor.cli.command.acl.ExpandedTokenView;
 import dev.praetor.cli.command.acl.TokenView;
+import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.terminal.Terminal;
 
@@ -31,6 +32,10 @@ public final class TokenReadCommand extends AclCommand {
                     "Must specify the -accessor-id parameter",
                     "Use the -accessor-id parameter to specify token by Accessor ID");
         }
+    }
+
+    public TokenReadCommand() {
+        flags.withArguments(FlagSet.Arguments.TOLERATED);
     }
 
     @Override

@@ -28,7 +28,7 @@ import java.util.function.UnaryOperator;
 public final class RedirectTrafficCommand implements Command {
     private final ClientFlags http = new ClientFlags();
     private final ScopeFlags scope = new ScopeFlags(true);
-    private final FlagSet own = new FlagSet();
+    private final FlagSet own = new FlagSet().withArguments(FlagSet.Arguments.REJECTED);
     private final Setting<String> uid =
             own.string("proxy-uid", "", "User ID of the proxy, whose traffic is not redirected. Required.");
     private final Setting<String> proxyId =

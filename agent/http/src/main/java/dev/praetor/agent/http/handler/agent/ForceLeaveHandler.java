@@ -36,8 +36,8 @@ public record ForceLeaveHandler(
     @Override
     public Reply<Response> handle(Request request) {
         parameters.rejectPartition(request);
-        boolean prune = request.parameters().has("prune");
-        boolean wan = request.parameters().has("wan");
+        boolean prune = request.parameters().hasDestructive("prune");
+        boolean wan = request.parameters().hasDestructive("wan");
         if (wan && !agent.server()) {
             throw new HttpError(500, "Must be a server to force-leave a node from the WAN cluster");
         }

@@ -28,7 +28,7 @@ record KvDelete(Api api) implements Handler {
         Parameters parameters = request.parameters();
         Conflicts.reject(parameters, "recurse", "cas");
         Bytes key = request.argument();
-        boolean recurse = parameters.has("recurse");
+        boolean recurse = parameters.hasDestructive("recurse");
         if (!recurse && key.isEmpty()) {
             throw new HttpError(400, "Missing key name");
         }

@@ -16,6 +16,8 @@ import dev.praetor.model.backup.BackupStatusCodec;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.QuerySourceCodec;
 import dev.praetor.model.request.WriteRequest;
+import dev.praetor.model.wire.Codecs;
+import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.protocol.BackupMethods;
 
 /** {@code /v1/praetor/backup}: GET lists the status of each destination, and snapshot agents PUT theirs. */
@@ -26,10 +28,18 @@ record BackupEndpoint(PraetorCalls calls) implements Handler {
         return request.method().equals("PUT") ? report(request) : list(request);
     }
 
-    private Reply<Response> list(Request request) {
-        DCSpecificRequest args = new DCSpecificRequest(
+    Reply<Response> owner(Request request) {
+        return calls.call(BackupMethods.OWNER, query(request), request)
+                .map(owner -> Response.json(JsonWriter.encode(owner, Codecs.STRING)));
+    }
+
+    private DCSpecificRequest query(Request request) {
+        return new DCSpecificRequest(
                 calls.common().datacenter(request), null, QuerySourceCodec.ZERO, "", calls.options(request));
-        return calls.call(BackupMethods.LIST, args, request)
+    }
+
+    private Reply<Response> list(Request request) {
+        return calls.call(BackupMethods.LIST, query(request), request)
                 .map(reports -> Response.json(JsonLists.encode(
                         reports.stream()
                                 .flatMap(report -> report.statuses().stream())

@@ -14,6 +14,7 @@ import dev.praetor.agent.http.Response;
 import dev.praetor.agent.http.Responses;
 import dev.praetor.agent.http.Routes;
 import dev.praetor.agent.http.events.EventStreams;
+import dev.praetor.base.Lists;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.history.EraseRequest;
@@ -32,10 +33,13 @@ import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.protocol.Encodings;
 import dev.praetor.protocol.HistoryMethods;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 
 /** {@code /v1/praetor/history} and {@code /v1/praetor/rollback}. */
 public final class HistoryEndpoints {
@@ -88,6 +92,13 @@ public final class HistoryEndpoints {
                     .with("X-Praetor-Permissions", history.permissions());
             if (history.restricted()) {
                 response = response.with("X-Praetor-Restricted", "true");
+            }
+            if (!Lists.orEmpty(history.excluded()).isEmpty()) {
+                response = response.with(
+                        "X-Praetor-Excluded",
+                        Lists.orEmpty(history.excluded()).stream()
+                                .map(prefix -> URLEncoder.encode(prefix, StandardCharsets.UTF_8))
+                                .collect(Collectors.joining(",")));
             }
             return history.next().isEmpty() ? response : response.with("X-Praetor-Next", history.next());
         });

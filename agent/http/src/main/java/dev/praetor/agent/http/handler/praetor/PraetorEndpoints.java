@@ -49,6 +49,10 @@ public final class PraetorEndpoints {
                 .body(BackupReport.class)
                 .returns(boolean.class)
                 .handler(new BackupEndpoint(calls));
+        routes.get("/v1/praetor/backup-owner", "Read the ID that marks this cluster's snapshots")
+                .query(DATACENTER, "stale")
+                .returns(String.class)
+                .handler(new BackupEndpoint(calls)::owner);
         routes.get("/v1/praetor/recover", "Plan a recovery from lost quorum")
                 .query(DATACENTER)
                 .returns(RecoveryPlan.class)

@@ -76,7 +76,7 @@ public final class SnapshotEndpoint implements Handler {
     }
 
     private Reply<Response> restore(Request request) {
-        boolean skipUnknown = request.parameters().has(SKIP_UNKNOWN);
+        boolean skipUnknown = request.parameters().hasDestructive(SKIP_UNKNOWN);
         return snapshots
                 .restore(
                         request(request, SnapshotRequest.RESTORE)

@@ -1,0 +1,88 @@
+package dev.praetor.interop.snapshot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.praetor.interop.agent.TestAgent;
+import java.io.IOException;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Sends requests that would destroy more than their caller meant to. */
+@Tag("slow")
+final class DestructiveRequestsTest {
+
+    @TempDir
+    private static Path directory;
+
+    private static TestAgent agent;
+
+    @BeforeAll
+    static void startAgent() {
+        agent = TestAgent.start(
+                        directory, List.of("-server", "-bootstrap-expect=1", "-data-dir=" + directory.resolve("data")))
+                .awaitLeader();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        DELETE | kv/app?recurse=false            | recurse=false
+        DELETE | kv/app?recurse=0                | recurse=0
+        DELETE | kv/app?recurse&separator=/      | "separator"
+        DELETE | kv/app?recurse&dry-run          | "dry-run"
+        DELETE | kv/app?recurse&filter=Flags==1  | "filter"
+        PUT    | kv/apple?dry-run=true           | "dry-run"
+        PUT    | agent/force-leave/n?prune=False | prune=False
+        GET    | catalog/services?peer=west      | "peer"
+        GET    | health/state/any?peer=west      | "peer"
+        """)
+    void rejectsAParameterThatItWouldIgnore(String method, String target, String named) {
+        agent.put("/v1/kv/apple", "red");
+        HttpResponse<String> response = switch (method) {
+            case "DELETE" -> agent.delete("/v1/" + target);
+            case "PUT" -> agent.put("/v1/" + target, "");
+            default -> agent.get("/v1/" + target);
+        };
+        assertThat(response.statusCode()).isEqualTo(400);
+        assertThat(response.body()).contains(named);
+        assertThat(agent.get("/v1/kv/apple?raw").body()).isEqualTo("red");
+    }
+
+    @Test
+    void savesASnapshotBeforeDeletingAllKeysIfHistoryLacksSome() throws IOException {
+        Path saved = directory.resolve("data/recovery/deleted-keys");
+        agent.put("/v1/kv/recorded", "x");
+        assertThat(agent.delete("/v1/kv/?recurse").body()).isEqualTo("true");
+        assertThat(saved).doesNotExist();
+
+        agent.put("/v1/kv/vault/keyring", "key");
+        agent.put("/v1/kv/vault/data", IntStream.range(0, 5000).boxed().toList().toString());
+        agent.put("/v1/txn", "[{\"KV\": {\"Verb\": \"delete-tree\", \"Key\": \"\"}}]");
+        Path first = files(saved).getFirst();
+        for (int repetition = 0; repetition < 4; repetition++) {
+            agent.put("/v1/kv/vault/lock", "");
+            agent.delete("/v1/kv/?recurse=true");
+        }
+        assertThat(agent.get("/v1/kv/?keys").body()).isEqualTo("[]");
+        assertThat(files(saved)).hasSize(3).contains(first);
+
+        assertThat(Snapshots.restore(agent.url(), Files.readAllBytes(first)).status())
+                .isEqualTo(200);
+        assertThat(agent.get("/v1/kv/vault/?keys").body()).isEqualTo("[\"vault/data\",\"vault/keyring\"]");
+    }
+
+    private static List<Path> files(Path parent) throws IOException {
+        try (Stream<Path> files = Files.list(parent)) {
+            return files.toList();
+        }
+    }
+}
