@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * with those effects in mind, and expect a quick restart to go unnoticed. Yet callers should stop reaching a crashed
  * program at once.
  *
- * <p><b>The invariant.</b> Only regular probes make a status worse, count toward a threshold or move the deregistration
+ * <p><b>The invariant.</b> Only regular probes make a status worse, reset a threshold or move the deregistration
  * timeout. Early probes have two effects, and the next regular result overrules both:
  *
  * <ul>
@@ -20,12 +20,13 @@ import org.jspecify.annotations.Nullable;
  *       critical status. A check that tolerates failures is not suspected, because its owner wants to ride out restarts.
  *   <li><i>An early pass.</i> A success lets a critical check pass, if it needs no further successes. If the next regular
  *       probe fails, the program is probably in a crash loop, and gets no other early pass until a regular probe succeeds.
+ *       A new check that needs several successes may get the first from an early probe, which shortens its warm-up.
  * </ul>
  *
  * <p>Letting an early failure set the status, and an early success undo it, does not work: an ended session cannot be
  * undone.
  */
-public final class Assessment {
+final class Assessment {
 
     private final Thresholds thresholds;
     private String status;
@@ -40,8 +41,11 @@ public final class Assessment {
     /** Whether the regular results have made the check critical. */
     private boolean failing;
 
-    private Assessment(Probe probe, String status, boolean healthy, boolean failsAtOnce) {
-        this.thresholds = new Thresholds(probe, healthy, failsAtOnce);
+    /** Whether the check is new, and no result has counted yet. */
+    private boolean untried;
+
+    private Assessment(Probe probe, String status, int successes, boolean failsAtOnce) {
+        this.thresholds = new Thresholds(probe, successes, failsAtOnce);
         this.status = status;
     }
 
@@ -49,18 +53,24 @@ public final class Assessment {
      * For a check that has just been registered or loaded. As in Consul, its first failure takes effect at once.
      *
      * @param status the initial status, or that of the check which it replaces
-     * @param wasHealthy whether it was not critical before its agent restarted, and so needs only one success
+     * @param successes those that count from before
      * @param suspicion that of the check which it replaces, if any
      */
-    public static Assessment registered(Probe probe, String status, boolean wasHealthy, @Nullable String suspicion) {
-        Assessment assessment = new Assessment(probe, status, wasHealthy || !status.equals(HealthCheck.CRITICAL), true);
+    static Assessment registered(Probe probe, String status, int successes, @Nullable String suspicion) {
+        Assessment assessment = new Assessment(
+                probe, status, status.equals(HealthCheck.CRITICAL) ? successes : Integer.MAX_VALUE, true);
+        assessment.untried = true;
         assessment.suspicion = suspicion;
         return assessment;
     }
 
     /** For a check that continues from an earlier result. Its thresholds must be reached in full to leave that status. */
     static Assessment resumed(Probe probe, String status) {
-        return new Assessment(probe, status, status.equals(HealthCheck.PASSING), status.equals(HealthCheck.CRITICAL));
+        return new Assessment(
+                probe,
+                status,
+                status.equals(HealthCheck.PASSING) ? Integer.MAX_VALUE : 0,
+                status.equals(HealthCheck.CRITICAL));
     }
 
     boolean isCritical() {
@@ -75,9 +85,21 @@ public final class Assessment {
         return suspicion != null;
     }
 
-    /** Returns whether an early success would return the instance to discovery. */
+    /** Returns whether an early success would have an effect. */
     boolean awaitsSuccess() {
-        return isSuspect() || (isCritical() && !refuted && thresholds.hasEnoughSuccesses());
+        return isSuspect() || mayPassEarly() || startsWarmUp();
+    }
+
+    private boolean mayPassEarly() {
+        return isCritical() && !refuted && thresholds.hasEnoughSuccesses();
+    }
+
+    boolean startsWarmUp() {
+        return untried && !thresholds.hasEnoughSuccesses();
+    }
+
+    int successes() {
+        return thresholds.successes();
     }
 
     /** Returns whether a failure after a lost listener would make the check suspect. */
@@ -89,6 +111,7 @@ public final class Assessment {
         boolean failed = result.status().equals(HealthCheck.CRITICAL);
         refuted = failed && (refuted || passedEarly);
         passedEarly = false;
+        untried = false;
         String next = thresholds.update(result.status());
         if (next != null) {
             status = next;
@@ -109,7 +132,11 @@ public final class Assessment {
             }
             return new CheckUpdate(null, true, suspicion);
         }
-        if (isCritical() && awaitsSuccess()) {
+        if (startsWarmUp()) {
+            thresholds.countSuccess();
+        }
+        untried = false;
+        if (mayPassEarly()) {
             status = result.status();
             passedEarly = true;
         }

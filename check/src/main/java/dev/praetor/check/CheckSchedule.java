@@ -26,9 +26,9 @@ import org.jspecify.annotations.Nullable;
  * They therefore also stay spread over their interval, even if all checks start or crash together.
  *
  * <ul>
- *   <li>A regular probe does not wait for an early one. It supersedes that probe, whose result is then ignored.
- *   <li>No early probe starts during a regular one or shortly before it, because the program might still be busy or not
- *       yet listening again.
+ *   <li>A regular probe does not wait for an early one. It supersedes that probe, which can then only end a suspicion.
+ *   <li>No early probe starts shortly before a regular one, because the program might still be busy or not yet listening
+ *       again. Only a suspect's probes start during one, because a regular UDP probe may wait for its whole timeout.
  * </ul>
  */
 public final class CheckSchedule {
@@ -73,12 +73,13 @@ public final class CheckSchedule {
     /** The duration of the fastest successful regular probe, or 0 if there was none. At most a second counts, in case it stalled. */
     private long latency;
 
-    private CheckSchedule(Probe probe, Assessment assessment, @Nullable EarlyProbeLimit limit, long now) {
+    private CheckSchedule(
+            Probe probe, Assessment assessment, boolean keepsListening, @Nullable EarlyProbeLimit limit, long now) {
         this.interval = probe.interval().compareTo(MAXIMUM_INTERVAL) > 0
                 ? MAXIMUM_INTERVAL.toNanos()
                 : Math.max(probe.interval().toNanos(), MINIMUM_INTERVAL.toNanos());
         this.assessment = assessment;
-        this.port = new ListenerHistory(assessment.isSuspect(), now);
+        this.port = new ListenerHistory(keepsListening || assessment.isSuspect(), now);
         this.limit = CheckKind.running(probe).runsCommand() ? null : limit;
         this.allowance = new EarlyProbeLimit.Allowance(now);
         this.heldUntil = now;
@@ -89,19 +90,27 @@ public final class CheckSchedule {
      * Returns the schedule of a check that an agent has registered or loaded. Its first regular probe comes at a random
      * point of the interval.
      *
+     * @param status the initial status, or that of the check which it replaces
+     * @param suspicion that of the check which it replaces, if any
      * @param limit null for no early probes; script and Docker checks never get any
      */
     public static CheckSchedule onAgent(
-            Probe probe, Assessment assessment, @Nullable EarlyProbeLimit limit, RandomGenerator random, long now) {
-        CheckSchedule schedule = new CheckSchedule(probe, assessment, limit, now);
+            Probe probe,
+            String status,
+            @Nullable String suspicion,
+            Handover earlier,
+            @Nullable EarlyProbeLimit limit,
+            RandomGenerator random,
+            long now) {
+        Assessment assessment = Assessment.registered(probe, status, earlier.successes(), suspicion);
+        CheckSchedule schedule = new CheckSchedule(probe, assessment, earlier.keepsListening(), limit, now);
         boolean command = CheckKind.running(probe).runsCommand();
         long drawn =
                 random.nextLong(command ? Math.min(schedule.interval, MAX_FIRST_COMMAND_DELAY) : schedule.interval);
         long first = drawn;
-        if (!command && assessment.isCritical() && !assessment.awaitsSuccess()) {
-            // A warm-up starts at once. Its second probe, in the second half of the interval, spreads the later ones.
-            first = drawn % (SECOND / 4);
-            schedule.shift = (schedule.interval + drawn) / 2 - first - schedule.interval;
+        if (!command && assessment.startsWarmUp()) {
+            // The first success should be an early one, and the second should not follow at once.
+            first = (schedule.interval + drawn) / 2;
         } else if (!command && drawn > HOLD && drawn < HOLD + ListenerHistory.RELISTEN) {
             // This probe is too close to allow an early one, so it comes almost as soon as that would have.
             first = HOLD + (drawn - HOLD) / 8;
@@ -116,7 +125,7 @@ public final class CheckSchedule {
     /** Returns the schedule of a check that shows a saved status. That may be outdated, so it is probed within a second. */
     public static CheckSchedule resumed(
             Probe probe, String status, @Nullable EarlyProbeLimit limit, RandomGenerator random, long now) {
-        CheckSchedule schedule = new CheckSchedule(probe, Assessment.resumed(probe, status), limit, now);
+        CheckSchedule schedule = new CheckSchedule(probe, Assessment.resumed(probe, status), false, limit, now);
         schedule.regularAt = now + random.nextLong(SECOND);
         return schedule;
     }
@@ -132,9 +141,9 @@ public final class CheckSchedule {
      */
     public static CheckSchedule onServer(Probe probe, String status, @Nullable EarlyProbeLimit limit, long start) {
         Assessment assessment = status.isEmpty()
-                ? Assessment.registered(probe, HealthCheck.CRITICAL, false, null)
+                ? Assessment.registered(probe, HealthCheck.CRITICAL, 0, null)
                 : Assessment.resumed(probe, status);
-        CheckSchedule schedule = new CheckSchedule(probe, assessment, limit, start);
+        CheckSchedule schedule = new CheckSchedule(probe, assessment, false, limit, start);
         schedule.regularAt = start;
         if (limit != null) {
             schedule.regularAt += status.equals(HealthCheck.PASSING)
@@ -146,29 +155,36 @@ public final class CheckSchedule {
         return schedule;
     }
 
+    public Handover handover() {
+        return new Handover(assessment.successes(), port.keepsListening());
+    }
+
     /** Returns whether {@link #onListener} can have an effect. */
     public boolean allowsEarlyProbes() {
         return limit != null;
     }
 
-    /** Returns when to call {@link #begin}, or nothing while a regular probe is running. */
+    /** Returns when to call {@link #begin}, or nothing if only the end of a running probe can change that. */
     public OptionalLong dueNanos() {
-        return regularRuns ? OptionalLong.empty() : OptionalLong.of(fitsEarlyProbe(pendingAt) ? pendingAt : regularAt);
+        if (fitsEarlyProbe(pendingAt)) {
+            return OptionalLong.of(pendingAt);
+        }
+        return regularRuns ? OptionalLong.empty() : OptionalLong.of(regularAt);
     }
 
     private boolean fitsEarlyProbe(long at) {
-        return pending != null && !earlyRuns && regularAt - at >= latency + port.recoveryNanos();
+        return pending != null
+                && !earlyRuns
+                && (regularRuns ? assessment.isSuspect() : regularAt - at >= latency + port.recoveryNanos());
     }
 
     /** Returns the probe to start now, which must end in {@link #finish}. If there is none, {@link #dueNanos} may have moved. */
     public @Nullable ProbeReason begin(long now) {
-        if (regularRuns) {
-            return null;
-        }
-        if (now - regularAt >= 0) {
+        if (!regularRuns && now - regularAt >= 0) {
             regularRuns = true;
             superseded = earlyRuns;
             startedAt = now;
+            pendingAt = now + SECOND / 2;
             return ProbeReason.REGULAR;
         }
         ProbeReason reason = pending;
@@ -195,6 +211,7 @@ public final class CheckSchedule {
         CheckUpdate update;
         if (reason == ProbeReason.REGULAR) {
             regularRuns = false;
+            superseded = earlyRuns;
             regularAt = now + interval + shift;
             shift = 0;
             if (!failed && (latency == 0 || now - startedAt < latency)) {
@@ -203,7 +220,10 @@ public final class CheckSchedule {
             update = assessment.onRegular(result);
         } else {
             earlyRuns = false;
-            if (superseded) {
+            if (superseded && (failed || !assessment.isSuspect())) {
+                if (pending == null && assessment.isSuspect()) {
+                    repeat(now);
+                }
                 return null;
             }
             update = assessment.onEarly(result, reason == ProbeReason.LOSS);

@@ -49,7 +49,11 @@ final class ListenerHistory {
 
     /** Returns how long a probe may keep the endpoint from accepting the next. A short gap does not show in the samples. */
     long recoveryNanos() {
-        return survivedBefore || (hasSucceeded && !closesAfterProbes) ? RIGHT_AFTER : RELISTEN;
+        return keepsListening() ? RIGHT_AFTER : RELISTEN;
+    }
+
+    boolean keepsListening() {
+        return survivedBefore || (hasSucceeded && !closesAfterProbes);
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.praetor.check;
 
+import dev.praetor.base.Lists;
 import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.socket.HostPort;
 import dev.praetor.model.wire.Addition;
@@ -74,6 +75,8 @@ public record Probe(
         @Addition(json = true) @OmitEmpty String postgreSQL,
         @Addition(json = true) @OmitEmpty String role) {
 
+    private static final Duration EARLY_UDP_TIMEOUT = Duration.ofMillis(500);
+
     /** Whether a command is set, for a script or Docker check. */
     public boolean hasScript() {
         return scriptArgs != null && !scriptArgs.isEmpty();
@@ -102,6 +105,32 @@ public record Probe(
         double pause = Math.max(1e9, (double) GoDuration.nanoseconds(interval));
         double run = (double) GoDuration.nanoseconds(effectiveTimeout());
         return (long) Math.max(Math.max(1, failuresBeforeCritical) * (pause + run), successBeforePassing * pause + run);
+    }
+
+    /** Returns whether another probe tests the same endpoint, whatever its timing and thresholds are. */
+    public boolean hasSameTarget(Probe other) {
+        return target().equals(other.target());
+    }
+
+    private List<Object> target() {
+        return List.of(
+                http,
+                h2Ping,
+                tcp,
+                udp,
+                grpc,
+                postgreSQL,
+                aliasNode,
+                aliasService,
+                dockerContainerId,
+                Lists.orEmpty(scriptArgs));
+    }
+
+    /** Returns the settings for an early probe. A closed UDP port is reported at once, whereas a success may take the whole timeout. */
+    public Probe early() {
+        return CheckKind.running(this) == CheckKind.UDP && effectiveTimeout().compareTo(EARLY_UDP_TIMEOUT) > 0
+                ? ProbeBuilder.from(this).timeout(EARLY_UDP_TIMEOUT).build()
+                : this;
     }
 
     /** Returns the name to send with SNI and to verify. */

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Applies the success and failure thresholds: the status changes only after the configured number of consecutive
- * results (semantics.md 5.7). Sees only regular probes. Owned by a single check; does no I/O.
+ * results (semantics.md 5.7). Owned by a single check; does no I/O.
  */
 final class Thresholds {
 
@@ -16,15 +16,15 @@ final class Thresholds {
     private int failures;
 
     /**
-     * @param healthy whether the first success takes effect at once
-     * @param failing whether the first failure does
+     * @param successes those that count already
+     * @param failing whether the first failure takes effect at once
      */
-    Thresholds(Probe probe, boolean healthy, boolean failing) {
+    Thresholds(Probe probe, int successes, boolean failing) {
         this.successBeforePassing = probe.successBeforePassing();
         this.failuresBeforeCritical = probe.failuresBeforeCritical();
         this.failuresBeforeWarning =
                 probe.failuresBeforeWarning() == 0 ? failuresBeforeCritical : probe.failuresBeforeWarning();
-        this.successes = healthy ? successBeforePassing : 0;
+        this.successes = successes;
         this.failures = failing ? failuresBeforeCritical : 0;
     }
 
@@ -33,7 +33,7 @@ final class Thresholds {
     String update(String status) {
         if (!status.equals(HealthCheck.CRITICAL)) {
             failures = 0;
-            successes = Math.min(successes, Integer.MAX_VALUE - 1) + 1;
+            countSuccess();
             return successes >= successBeforePassing ? status : null;
         }
         successes = 0;
@@ -42,6 +42,14 @@ final class Thresholds {
             return HealthCheck.CRITICAL;
         }
         return failures >= failuresBeforeWarning ? HealthCheck.WARNING : null;
+    }
+
+    void countSuccess() {
+        successes = Math.min(successes, Integer.MAX_VALUE - 1) + 1;
+    }
+
+    int successes() {
+        return successes;
     }
 
     /** Returns whether a success that counts toward no threshold is enough to pass. */

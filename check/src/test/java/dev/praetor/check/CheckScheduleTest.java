@@ -142,18 +142,17 @@ class CheckScheduleTest {
     }
 
     private Instance start(String fields) {
-        return start(fields, false);
+        return start(fields, Handover.NONE);
     }
 
-    private Instance start(String fields, boolean wasHealthy) {
+    private Instance start(String fields, Handover earlier) {
         Probe probe = Definitions.of(fields).probe();
-        Assessment assessment = Assessment.registered(probe, CRITICAL, wasHealthy, null);
-        return new Instance(CheckSchedule.onAgent(probe, assessment, limit, random, nanos()));
+        return new Instance(CheckSchedule.onAgent(probe, CRITICAL, null, earlier, limit, random, nanos()));
     }
 
     /** Returns an instance two seconds after its start. */
     private Instance startPassing(String fields) {
-        Instance instance = start(fields, true).set(true, true);
+        Instance instance = start(fields, Handover.WARMED_UP).set(true, true);
         advance(2000);
         assertThat(instance.status).isEqualTo(PASSING);
         assertThat(instance.results).hasSize(1);
@@ -309,14 +308,71 @@ class CheckScheduleTest {
     }
 
     @Test
-    void onlyRegularProbesWarmUpANewCheck() {
+    void onlyOneEarlySuccessCountsTowardAWarmUp() {
         Instance instance =
                 start(TCP + "\"Interval\":\"10s\",\"SuccessBeforePassing\":3").set(true, true);
         advance(20_000);
 
-        assertThat(instance.starts(false)).isEmpty();
+        assertThat(instance.starts(false)).containsExactly(1000L);
         assertThat(instance.results).extracting(Result::reported).containsExactly(null, null, PASSING);
         assertThat(instance.starts().getLast()).isGreaterThanOrEqualTo(15_000);
+    }
+
+    @Test
+    void aProgramThatListensLateIsNotFailedByItsWarmUp() {
+        Instance instance = start(TCP + "\"Interval\":\"30s\",\"SuccessBeforePassing\":4");
+        advance(10_000);
+        instance.set(true, true);
+        advance(80_000);
+
+        assertThat(instance.results).extracting(Result::reported).containsOnly(null, PASSING);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3000, 12_000})
+    void registeringAgainContinuesAWarmUp(int period) {
+        String fields = TCP + "\"Interval\":\"10s\",\"SuccessBeforePassing\":3";
+        Instance instance = start(fields).set(true, true);
+        for (int round = 0; round < 3; round++) {
+            advance(period);
+            instance = start(fields, instance.schedule.handover()).set(true, true);
+        }
+        advance(1250);
+
+        assertThat(instance.isListed()).isTrue();
+    }
+
+    @Test
+    void registeringAgainDoesNotHideACrash() {
+        Probe probe = Definitions.of(RARE).probe();
+        Handover earlier = startPassing(RARE).schedule.handover();
+        Instance again = new Instance(CheckSchedule.onAgent(probe, PASSING, null, earlier, limit, random, nanos()));
+        again.set(true, true);
+        advance(300);
+
+        again.set(false, false);
+        advance(2000);
+
+        assertThat(again.suspect).isTrue();
+    }
+
+    @Test
+    void aSlowRegularProbeDoesNotProlongASuspicion() {
+        Instance instance = start(TCP + "\"Interval\":\"10s\"").set(true, true);
+        advanceToRegular(instance);
+        advanceToRegular(instance);
+        advance(9000);
+        instance.set(false, false);
+        advance(900);
+        assertThat(instance.suspect).isTrue();
+
+        instance.latency = 10_000;
+        instance.set(true, true);
+        advance(200);
+        instance.latency = 0;
+        advance(500);
+
+        assertThat(instance.suspect).isFalse();
     }
 
     @Test

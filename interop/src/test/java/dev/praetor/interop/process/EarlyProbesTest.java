@@ -140,7 +140,7 @@ final class EarlyProbesTest {
     }
 
     @Test
-    void suspicionCountsTowardTheProtectThresholdButNotTowardFlapDamping() throws IOException {
+    void suspicionCountsTowardNoHealthPolicy() throws IOException {
         try (TestAgent agent = TestAgent.dev(directory)) {
             put(agent, "config", """
                 {"Kind": "service-defaults", "Name": "damped", "Meta": {"praetor-flap-window": "1h"}}
@@ -161,7 +161,7 @@ final class EarlyProbesTest {
                 kill();
                 List.of("damped", "protected").forEach(name -> awaitStatus(agent, name, "critical", "_suspect:"));
             }
-            assertThat(agent.get("/v1/health/service/protected?passing").body()).contains("service:protected");
+            awaitListed(agent, false, "protected");
 
             startProgram();
             awaitListed(agent, true, "damped");

@@ -346,7 +346,7 @@ public final class LeafManager implements AutoCloseable {
                 release();
                 reply.succeed(certificate);
             } else {
-                if (certificate.raftIndex().modifyIndex() != index) {
+                if (Long.compareUnsigned(index - 1, certificate.raftIndex().modifyIndex()) > 0) {
                     // The caller's index is from a lost history. The delay keeps a caller that ignores ours from
                     // spinning.
                     respondAfter(LostIndexCheck.DELAY);

@@ -95,6 +95,18 @@ class ProtectThresholdTest {
                 .toList();
     }
 
+    @Test
+    void aSuspectInstanceLeavesWithoutBringingBackAFailedOne() {
+        registerWeb(2, 3);
+        setThreshold("web", "0.5");
+
+        acl.asRoot(CatalogMethods.REGISTER, """
+            'Node': 'n1', 'Address': '127.0.0.1', 'Check': {'CheckID': '_suspect:c', 'Status': 'critical', 'ServiceID': 's'}
+            """);
+
+        assertThat(names(web().nodes())).containsExactly("n0");
+    }
+
     /** The rule in integer arithmetic, for the tagged instances that the token can see. */
     private static List<Row> expected(List<Row> rows, Set<String> healthy, int percent) {
         List<Row> counted = rows.stream()

@@ -10,15 +10,17 @@ import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.proxy.ProxySettings;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
-import dev.praetor.check.Assessment;
 import dev.praetor.check.CheckKind;
 import dev.praetor.check.CheckLog;
 import dev.praetor.check.CheckSchedule;
 import dev.praetor.check.CheckSettings;
+import dev.praetor.check.CheckType;
+import dev.praetor.check.CheckTypeBuilder;
 import dev.praetor.check.CheckUpdate;
 import dev.praetor.check.Dialer;
 import dev.praetor.check.DockerProber;
 import dev.praetor.check.EarlyProbeLimit;
+import dev.praetor.check.Handover;
 import dev.praetor.check.NetworkProbers;
 import dev.praetor.check.Probe;
 import dev.praetor.check.Prober;
@@ -28,8 +30,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -110,14 +112,14 @@ public final class CheckFactory {
 
     /** Returns the runner for a check, or {@code null} if its type has none. */
     @Nullable
-    RunningCheck create(LocalCheck check, @Nullable CheckState resumed) {
+    RunningCheck create(LocalCheck check, @Nullable CheckState resumed, Handover earlier) {
         warnAboutShortDurations(check);
         Probe probe = check.type().probe();
         int maximum = settings.outputMaximum(probe);
         return switch (CheckKind.running(probe)) {
             case TTL -> new TtlCheck(check, resumed, maximum, results, timers, clock, this::persist);
             case ALIAS -> alias(check);
-            case HTTP, GRPC, TCP, UDP, H2PING, POSTGRESQL, SCRIPT, DOCKER -> periodic(check, resumed, maximum);
+            case HTTP, GRPC, TCP, UDP, H2PING, POSTGRESQL, SCRIPT, DOCKER -> periodic(check, resumed, earlier, maximum);
             case OS_SERVICE, MAINTENANCE -> null;
         };
     }
@@ -134,24 +136,29 @@ public final class CheckFactory {
         return new RemoteAlias(check, router, defaultToken, node.datacenter(), results, clock, timers, random);
     }
 
-    private RunningCheck periodic(LocalCheck check, @Nullable CheckState resumed, int maximum) {
+    private RunningCheck periodic(LocalCheck check, @Nullable CheckState resumed, Handover earlier, int maximum) {
         Probe probe = check.type().probe();
         CheckKind kind = CheckKind.running(probe);
         PortWatcher.Watch port = (kind == CheckKind.UDP ? udpPorts : tcpPorts).newWatch();
         NetworkProbers network = new NetworkProbers(timers, new Dialer(settings.tls(), proxies, port, () -> {}));
-        Function<CheckLog, Prober> probers = checkLog -> switch (kind) {
+        BiFunction<CheckType, CheckLog, Prober> probers = (defined, checkLog) -> switch (kind) {
             case HTTP, GRPC -> new ExposableProber(check, state, type -> network.create(type, maximum, checkLog));
             case SCRIPT -> new ScriptProber(probe, maximum, checkLog);
             case DOCKER -> new DockerProber(probe, maximum, timers, environment, checkLog);
-            default -> network.create(check.type(), maximum, checkLog);
+            default -> network.create(defined, maximum, checkLog);
         };
         String lastStatus = resumed == null ? check.check().status() : resumed.status();
         Consumer<CheckUpdate> updates = update -> results.report(check, update);
         return new PeriodicCheck(
-                check.id(),
-                schedule(check, resumed),
-                probers.apply(new CheckLog(check.id())),
-                () -> probers.apply(CheckLog.SILENT).probe(),
+                check,
+                schedule(check, resumed, earlier),
+                probers.apply(check.type(), new CheckLog(check.id())),
+                () -> probers.apply(
+                                CheckTypeBuilder.from(check.type())
+                                        .probe(probe.early())
+                                        .build(),
+                                CheckLog.SILENT)
+                        .probe(),
                 port,
                 probe.successBeforePassing() > 1
                         ? updates.andThen(new HealthMemory(check.id(), lastStatus, this::persist))
@@ -161,14 +168,20 @@ public final class CheckFactory {
                 executor);
     }
 
-    private CheckSchedule schedule(LocalCheck check, @Nullable CheckState resumed) {
+    private CheckSchedule schedule(LocalCheck check, @Nullable CheckState resumed, Handover earlier) {
         Probe probe = check.type().probe();
         String status = check.check().status();
         if (resumed != null && resumed.status().equals(status)) {
             return CheckSchedule.resumed(probe, status, earlyProbes, random, clock.nanoTime());
         }
-        Assessment assessment = Assessment.registered(probe, status, resumed != null, check.suspicion());
-        return CheckSchedule.onAgent(probe, assessment, earlyProbes, random, clock.nanoTime());
+        return CheckSchedule.onAgent(
+                probe,
+                status,
+                check.suspicion(),
+                resumed == null ? earlier : Handover.WARMED_UP,
+                earlyProbes,
+                random,
+                clock.nanoTime());
     }
 
     private void persist(CheckState saved) {

@@ -1,12 +1,14 @@
 package dev.praetor.agent.check;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.praetor.agent.local.LocalCheck;
 import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.check.CheckResult;
 import dev.praetor.check.CheckSchedule;
 import dev.praetor.check.CheckUpdate;
+import dev.praetor.check.Handover;
 import dev.praetor.check.ProbeReason;
 import dev.praetor.check.Prober;
 import java.time.Duration;
@@ -24,7 +26,7 @@ final class PeriodicCheck implements RunningCheck {
 
     private static final Logger log = LoggerFactory.getLogger("agent");
 
-    private final String checkId;
+    private final LocalCheck check;
     private final Prober prober;
     private final Prober earlyProber;
     private final PortWatcher.Watch port;
@@ -50,7 +52,7 @@ final class PeriodicCheck implements RunningCheck {
      * @param port sees the addresses that both probers dial
      */
     PeriodicCheck(
-            String checkId,
+            LocalCheck check,
             CheckSchedule schedule,
             Prober prober,
             Prober earlyProber,
@@ -59,7 +61,7 @@ final class PeriodicCheck implements RunningCheck {
             Timers timers,
             Clock clock,
             Executor executor) {
-        this.checkId = checkId;
+        this.check = check;
         this.schedule = schedule;
         this.prober = prober;
         this.earlyProber = earlyProber;
@@ -132,7 +134,7 @@ final class PeriodicCheck implements RunningCheck {
         } catch (RuntimeException | Error cause) {
             log.atError()
                     .setCause(cause)
-                    .addKeyValue("check", checkId)
+                    .addKeyValue("check", check.id())
                     .addKeyValue("error", cause)
                     .log("Check failed to run");
             return CheckResult.critical(cause.getMessage() == null ? cause.toString() : cause.getMessage());
@@ -143,6 +145,11 @@ final class PeriodicCheck implements RunningCheck {
         if (schedule.onListener(present, clock.nanoTime())) {
             setTimer();
         }
+    }
+
+    @Override
+    public synchronized Handover handoverTo(LocalCheck next) {
+        return next.type().probe().hasSameTarget(check.type().probe()) ? schedule.handover() : Handover.NONE;
     }
 
     @Override

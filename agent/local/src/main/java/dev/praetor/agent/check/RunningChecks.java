@@ -9,6 +9,7 @@ import dev.praetor.agent.local.SavedResult;
 import dev.praetor.check.CheckKind;
 import dev.praetor.check.CheckSettings;
 import dev.praetor.check.CheckType;
+import dev.praetor.check.Handover;
 import dev.praetor.model.catalog.HealthCheck;
 import java.util.Collection;
 import java.util.HashMap;
@@ -76,17 +77,19 @@ public final class RunningChecks implements CheckRunners, AutoCloseable {
 
     private void run(LocalCheck check, @Nullable CheckState resumed) {
         String reason = rejection(check.type(), check.origin());
-        replace(check.id(), reason == null ? factory.create(check, resumed) : factory.rejected(check, reason));
+        RunningCheck previous = runnerOf(check.id());
+        Handover earlier = previous == null ? Handover.NONE : previous.handoverTo(check);
+        replace(check.id(), reason == null ? factory.create(check, resumed, earlier) : factory.rejected(check, reason));
+    }
+
+    private synchronized @Nullable RunningCheck runnerOf(String checkId) {
+        return running.get(checkId);
     }
 
     /** Returns a check's current result, for the agent's next start. */
     public SavedResult resultOf(LocalCheck local) {
         HealthCheck check = local.check();
-        RunningCheck runner;
-        synchronized (this) {
-            runner = running.get(check.checkId());
-        }
-        long expires = runner instanceof TtlCheck ttl ? ttl.expires() : 0;
+        long expires = runnerOf(check.checkId()) instanceof TtlCheck ttl ? ttl.expires() : 0;
         return new SavedResult(
                 check.checkId(),
                 check.serviceId(),
@@ -117,11 +120,7 @@ public final class RunningChecks implements CheckRunners, AutoCloseable {
 
     @Override
     public boolean updateTtl(String checkId, String status, String output) {
-        RunningCheck check;
-        synchronized (this) {
-            check = running.get(checkId);
-        }
-        if (!(check instanceof TtlCheck ttl)) {
+        if (!(runnerOf(checkId) instanceof TtlCheck ttl)) {
             return false;
         }
         ttl.update(status, output);

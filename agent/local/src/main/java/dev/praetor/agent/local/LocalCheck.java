@@ -102,7 +102,7 @@ public record LocalCheck(
      * Returns this check as the replacement of one with the same ID. It keeps the exposed port, and the status and
      * output until the next result (semantics.md 5.10). {@code Status} in the definition applies only to a new check, or
      * to one of another kind. The deregistration timeout starts over, because the failure may be a former process's.
-     * It stays suspect if it sends the same probe, because a restarted program often registers before it listens.
+     * It stays suspect if it has the same target, because a restarted program often registers before it listens.
      */
     LocalCheck replacing(@Nullable LocalCheck existing) {
         if (existing == null || (!type.status().isEmpty() && kind() != existing.kind())) {
@@ -110,7 +110,7 @@ public record LocalCheck(
         }
         return with(existing.check.status(), existing.check.output(), null)
                 .exposedAt(existing.check.exposedPort())
-                .suspect(type.probe().equals(existing.type.probe()) ? existing.suspicion : null);
+                .suspect(type.probe().hasSameTarget(existing.type.probe()) ? existing.suspicion : null);
     }
 
     public CheckKind kind() {

@@ -10,11 +10,11 @@ import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.ManualTimers;
 import dev.praetor.base.time.Timers;
 import dev.praetor.build.Seed;
-import dev.praetor.check.Assessment;
 import dev.praetor.check.CheckResult;
 import dev.praetor.check.CheckSchedule;
 import dev.praetor.check.CheckUpdate;
 import dev.praetor.check.EarlyProbeLimit;
+import dev.praetor.check.Handover;
 import dev.praetor.check.Probe;
 import dev.praetor.check.ProbeReason;
 import dev.praetor.model.catalog.HealthCheck;
@@ -89,8 +89,7 @@ final class CheckTimingsTest {
             state.listen(_ -> onChange());
             Probe probe = check.type().probe();
             EarlyProbeLimit limit = early ? new EarlyProbeLimit(new Random(seed), origin) : null;
-            schedule = CheckSchedule.onAgent(
-                    probe, Assessment.registered(probe, status, false, null), limit, random, origin);
+            schedule = CheckSchedule.onAgent(probe, status, null, Handover.NONE, limit, random, origin);
             setTimer();
             timers.schedule(Duration.ofMillis(random.nextLong(SAMPLE_PERIOD)), this::sample);
         }

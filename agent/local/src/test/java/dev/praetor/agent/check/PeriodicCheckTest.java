@@ -7,10 +7,10 @@ import dev.praetor.agent.local.LocalCheck;
 import dev.praetor.agent.local.LocalState;
 import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.ManualTimers;
-import dev.praetor.check.Assessment;
 import dev.praetor.check.CheckResult;
 import dev.praetor.check.CheckSchedule;
 import dev.praetor.check.EarlyProbeLimit;
+import dev.praetor.check.Handover;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -50,10 +50,12 @@ class PeriodicCheckTest {
         PortWatcher ports =
                 new PortWatcher(() -> new SockDiag(SockDiag.Protocol.TCP), _ -> false, timers, Runnable::run);
         return new PeriodicCheck(
-                check.id(),
+                check,
                 CheckSchedule.onAgent(
                         check.type().probe(),
-                        Assessment.registered(check.type().probe(), "critical", false, null),
+                        "critical",
+                        null,
+                        Handover.NONE,
                         earlyProbes,
                         threeSeconds,
                         clock.nanoTime()),

@@ -1,5 +1,6 @@
 package dev.praetor.server.endpoint.health;
 
+import dev.praetor.base.Lists;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.InstanceSet;
@@ -9,7 +10,10 @@ import dev.praetor.state.catalog.ListCheckServiceNodes;
 import dev.praetor.state.config.FindPolicies;
 import java.util.List;
 
-/** The protect threshold: a health filter is skipped if it would keep too few instances. Pure. */
+/**
+ * The protect threshold: a health filter is skipped if it would keep too few instances. A suspect instance counts as
+ * healthy, or a quick restart would bring back the failed ones. Pure.
+ */
 public final class Protection {
     private Protection() {}
 
@@ -18,8 +22,12 @@ public final class Protection {
         List<CheckServiceNode> healthy =
                 Filters.keep(selected.instances(), instance -> health.matches(instance.checks()));
         List<CheckServiceNode> counted = Filters.keep(selected.instances(), instance -> !mayBeInMaintenance(instance));
+        long trusted = counted.stream()
+                .filter(instance ->
+                        health.matches(Filters.keep(Lists.orEmpty(instance.checks()), check -> !check.isSuspicion())))
+                .count();
         // Dividing is exact at the boundary, where multiplying is not: 0.28 * 25 exceeds 7.
-        return healthy.size() < counted.size() && (double) healthy.size() / counted.size() < selected.threshold()
+        return trusted < counted.size() && (double) trusted / counted.size() < selected.threshold()
                 ? new InstanceSet(counted, selected.threshold(), true)
                 : selected.with(healthy);
     }
