@@ -21,6 +21,11 @@ public record Election(Map<String, RaftPosition> positions, Set<String> unknown,
     public static final Comparator<RaftPosition> LOG_ORDER =
             Comparator.comparingLong(RaftPosition::lastTerm).thenComparingLong(RaftPosition::lastIndex);
 
+    /** Returns the election after the strict servers have been upgraded. */
+    public Election upgraded() {
+        return new Election(positions, unknown, Set.of());
+    }
+
     /** Returns whether any server can win. */
     public boolean canSucceed() {
         return positions.keySet().stream().anyMatch(this::canWin);

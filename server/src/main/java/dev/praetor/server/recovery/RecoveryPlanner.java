@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -136,7 +137,8 @@ final class RecoveryPlanner {
     private static void requireLostQuorum(
             Election election, List<ServerStatus> survivors, UnaryOperator<String> names) {
         for (ServerStatus status : survivors) {
-            if (election.canWin(status.id())) {
+            // An upgrade loses nothing, so it is better than a recovery.
+            if (election.upgraded().canWin(status.id())) {
                 List<String> voters = status.raft().allVoters();
                 List<String> up = voters.stream()
                         .filter(id -> election.positions().containsKey(id)
@@ -145,7 +147,14 @@ final class RecoveryPlanner {
                         .sorted()
                         .toList();
                 throw conflict("quorum is not lost; " + up.size() + " of " + voters.size() + " voters respond ("
-                        + String.join(", ", up) + ")");
+                        + String.join(", ", up) + ")"
+                        + (election.canSucceed()
+                                ? ""
+                                : ", and elect a leader once you upgrade "
+                                        + election.strict().stream()
+                                                .map(names)
+                                                .sorted()
+                                                .collect(Collectors.joining(", "))));
             }
         }
     }

@@ -7,6 +7,7 @@ import dev.praetor.model.backup.BackupStatus;
 import dev.praetor.model.doctor.DiskUsage;
 import dev.praetor.model.doctor.Observation;
 import dev.praetor.model.doctor.Problem;
+import dev.praetor.model.recovery.Election;
 import dev.praetor.model.recovery.LostServer;
 import dev.praetor.model.recovery.RaftPosition;
 import dev.praetor.model.recovery.RecoveryPlan;
@@ -68,7 +69,8 @@ record ServerChecks(
         if (local.voters().isEmpty()) {
             return Problem.NOT_JOINED.observed("There is no leader: this server has not joined a cluster");
         }
-        boolean electable = survey.election(local.cluster()).canSucceed();
+        Election election = survey.election(local.cluster());
+        boolean electable = election.upgraded().canSucceed();
         String lost =
                 "There is no leader: quorum is lost" + (electable ? "" : "; " + describeVoters() + describeStalemate());
         if (superseded) {
@@ -81,11 +83,17 @@ record ServerChecks(
             return Problem.QUORUM_LOST.observed(
                     lost, plan.lost().stream().map(LostServer::node).sorted().toList());
         } catch (RpcException conflict) {
-            // A stalled disk may recover, and then lets the voters that respond elect a leader.
-            boolean waits = electable || (tolerance() >= 0 && tolerance(VoterState::storesEntries) < 0);
-            return waits
-                    ? Problem.NO_LEADER.observed(
-                            "There is no leader, although a majority of the voters responds" + describeImpaired())
+            String responds = "There is no leader, although a majority of the voters responds" + describeImpaired();
+            if (election.canSucceed()) {
+                return Problem.NO_LEADER.observed(responds);
+            }
+            if (electable) {
+                return Problem.NO_LEADER.observed(
+                        responds + "; a membership change was interrupted, and 0.9.0 denies the only candidates",
+                        election.strict().stream().map(names).sorted().toList());
+            }
+            return tolerance() >= 0 && tolerance(VoterState::storesEntries) < 0
+                    ? Problem.NO_LEADER.observed(responds, votersIn(VoterState.FAILING))
                     : Problem.RECOVERY_BLOCKED.observed(lost + ". " + conflict.getMessage(), silentVoters());
         }
     }
@@ -114,7 +122,7 @@ record ServerChecks(
     private String describeStalemate() {
         return tolerance(VoterState::storesEntries) < 0
                 ? ""
-                : ", but none can win an election, because a voter has no data or a membership change was interrupted";
+                : ", but none can win an election, because a voter has no data";
     }
 
     /** Without a leader, this server's configuration may be outdated, or ahead of every candidate's. */

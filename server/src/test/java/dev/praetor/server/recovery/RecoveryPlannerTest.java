@@ -112,7 +112,7 @@ class RecoveryPlannerTest {
         assertConflict("quorum is not lost; 3 of 5 voters respond (c, d, e)");
 
         survey.setVersion("c", "0.9.0 (commit 1c43a8ee)");
-        assertThat(plan().survivors()).extracting(Survivor::id).containsExactly("d", "e", "c");
+        assertConflict("(c, d, e), and elect a leader once you upgrade c");
     }
 
     @Test
@@ -121,8 +121,7 @@ class RecoveryPlannerTest {
         assertConflict("quorum is not lost; 2 of 2 voters respond (a, b)");
 
         survey.setVersion("a", "0.9.0 (commit 1c43a8ee)");
-        assertThat(plan().survivors()).extracting(Survivor::id).containsExactly("a", "b");
-        assertThat(plan().lost()).isEmpty();
+        assertConflict("(a, b), and elect a leader once you upgrade a");
     }
 
     @Test

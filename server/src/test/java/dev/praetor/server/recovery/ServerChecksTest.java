@@ -83,19 +83,33 @@ class ServerChecksTest {
                 .isEqualTo(Problem.LEADER_CANNOT_COMMIT);
     }
 
+    private String leaderFix(RaftPosition position) {
+        List<Observation> leader = List.of(observe(position, false).getFirst());
+        return new Advice(Situation.of(Set.of(Situation.Fact.SERVER), leader, List.of()))
+                .findings(leader)
+                .getFirst()
+                .fix();
+    }
+
     @Test
     void advisesWaitingOnlyForAnElectionThatCanSucceed() {
         RaftPosition removed = Surveys.position(1, 6, "b", "", "");
         survey.reports.clear();
         survey.add("a", removed).add("b", Surveys.position(1, 5, "b", "ab", ""));
-        assertThat(observe(removed, false).getFirst().problem()).isEqualTo(Problem.NO_LEADER);
-
+        assertThat(leaderFix(removed)).startsWith("Wait for the election");
         survey.setVersion("a", "0.9.0 (commit 1c43a8ee)");
-        assertThat(observe(removed, false).getFirst())
-                .isEqualTo(Problem.QUORUM_LOST.observed(
-                        "There is no leader: quorum is lost; 2 of 2 voters respond, but none can win an"
-                                + " election, because a voter has no data or a membership change was"
-                                + " interrupted"));
+        assertThat(observe(removed, false).getFirst().subjects()).containsExactly("a");
+
+        RaftPosition stable = Surveys.position(1, 6, "ab", "", "");
+        survey.reports.clear();
+        survey.add("a", stable).add("b", stable, StorageReports.STALLED);
+        assertThat(observe(stable, false).getFirst().subjects()).containsExactly("b");
+
+        survey.reports.removeLast();
+        survey.add("b", Surveys.position(0, 0, "", "", ""));
+        assertThat(leaderFix(stable)).endsWith("praetor operator raft recover");
+        assertThat(observe(stable, false).getFirst().message())
+                .endsWith("2 of 2 voters respond, but none can win an election, because a voter has no data");
     }
 
     @Test
