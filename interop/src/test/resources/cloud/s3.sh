@@ -61,7 +61,7 @@ grep 'no AWS credentials found' missing.log
 grep 'PutObject returned 403' wrong.log
 mkdir .aws
 printf '[default]\naws_access_key_id = id\naws_secret_access_key = %s\n' "$SECRET" >.aws/credentials
-s3 -X PUT --data-binary x "$S3/backups/once/${old#*/}"
+praetor "${once[@]}"
 praetor "${once[@]}"
 [ "$(keys | grep -c ^once/)" = 1 ] || fail "expected one snapshot: $(keys)"
 praetor "${once[@]}" -aws-s3-static-snapshot-name=latest.snap
