@@ -174,16 +174,17 @@ class AgentRegistrationPermissionsTest {
     }
 
     @Test
-    void aFailingInstanceIsRemovedWhenNoTokenMayUpdateItsCheck() {
+    void aNodeIdentityReportsTheHealthOfAnInstanceWhoseTokenIsDeleted() {
         agent.setToken("agent", agent.token(NODE_IDENTITY).secret());
         registerWithAlias("api");
         deleteTokenOf("api");
 
-        setAliasStatus("api", "warning");
-        assertThat(get("/v1/health/service/api")).contains("api-alive").doesNotContain("\"warning\"");
-        setAliasStatus("api", "critical");
-        await().untilAsserted(
-                        () -> assertThat(get("/v1/health/service/api").strip()).isEqualTo("[]"));
+        for (String status : List.of("warning", "passing", "critical")) {
+            setAliasStatus("api", status);
+            await().untilAsserted(() -> assertThat(get("/v1/health/checks/api"))
+                    .contains("api-alive", "\"" + status + "\"")
+                    .containsOnlyOnce("CheckID"));
+        }
 
         agent.put("/v1/agent/service/register", """
             {"Name": "api", "Check": {"CheckID": "api-alive", "TTL": "1h"}}\

@@ -93,7 +93,8 @@ public final class Proposals {
         });
     }
 
-    private void requireWithinLimits(Command command) {
+    /** Rejects a catalog command that would grow too much when applied. Call it before building its precondition. */
+    public void requireWithinLimits(Command command) {
         try {
             CatalogLimits.check(command.request(), state());
         } catch (CommandRejectedException tooLarge) {

@@ -83,7 +83,11 @@ public final class Registrar {
         return registerService(definition, token, origin, replaceExistingChecks, null);
     }
 
-    /** @param drainReason unless null, the same change enables maintenance mode, so that the instance never gets traffic */
+    /**
+     * Registers a service, optionally drained.
+     *
+     * @param drainReason unless null, the same change enables maintenance mode, so that the instance never gets traffic
+     */
     public synchronized Reply<Done> registerService(
             ServiceDefinition definition,
             String token,

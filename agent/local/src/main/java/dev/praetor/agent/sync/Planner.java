@@ -91,6 +91,11 @@ final class Planner {
             if (local.service(id) == null && remote.hasOwnService(id)) {
                 // The catalog removes the checks with their service.
                 removed.add(id);
+                if (standing(new SyncStep.DropService(id)) == Standing.UNSENT) {
+                    // It would return to discovery with the node.
+                    anyUnsent = true;
+                    waiting.add(Entry.ofService(id));
+                }
             } else {
                 Owner instance = new Owner(id, checkIdsOf(id));
                 instance.plan(nodeUnsent);

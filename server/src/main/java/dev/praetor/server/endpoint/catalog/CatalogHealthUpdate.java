@@ -45,7 +45,9 @@ record CatalogHealthUpdate(Proposals proposals) implements ServiceMethod<HealthU
         }
         List<HealthCheck> possible = new ArrayList<>(Lists.orEmpty(report.checks()));
         possible.add(StandIn.of(report.node(), report.serviceId(), "", ""));
-        return proposals.by(permissions).holding(Precondition.onCatalog(command(report, possible)), report, held -> {
+        Command largest = command(report, possible);
+        proposals.requireWithinLimits(largest);
+        return proposals.by(permissions).holding(Precondition.onCatalog(largest), report, held -> {
             ReportedHealth health = plan(report, permissions, held.state());
             return held.propose(command(report, health.rows()), "")
                     .map(applied -> RpcResponse.written(health.needsStandIn(), applied.index()));

@@ -107,7 +107,7 @@ public record CatalogNodeServiceList(Watches watches, Proposals proposals, Maint
                 hidden.add(new HiddenEntry(check.serviceId(), check.checkId()));
             }
         }
-        return hidden;
+        return List.copyOf(hidden);
     }
 
     /** Selects the services that match a filter expression. With an expression, the list is never null. */
