@@ -33,7 +33,6 @@ public record ProxySettings(
         @Nullable Duration xdsFetchTimeout,
         String telemetrySocketDirectory,
         boolean sds,
-        boolean denyAtHandshake,
         List<String> warnings) {
 
     public static final Duration DEFAULT_CONNECT_TIMEOUT = Duration.ofSeconds(5);
@@ -58,7 +57,6 @@ public record ProxySettings(
                 values.milliseconds("xds_fetch_timeout_ms"),
                 values.string("envoy_telemetry_collector_bind_socket_dir"),
                 values.read("praetor_sds", Codecs.BOOL),
-                values.read("praetor_deny_at_handshake", Codecs.BOOL),
                 values.warnings());
     }
 }

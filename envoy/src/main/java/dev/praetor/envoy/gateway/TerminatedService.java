@@ -175,7 +175,7 @@ record TerminatedService(
             // The gateway's policy omits a service whose version is unavailable, so the listener must omit it too.
             reader.get(new PolicyVersion(name));
             UnaryOperator<Message> secure =
-                    new InboundSecurity(new MeshTls(name, false), settings.protocol(), List.of(), false).read(reader);
+                    new InboundSecurity(new MeshTls(name, false), settings.protocol(), List.of()).read(reader);
             Budget budget = Budget.of(
                     MAX_CHAIN_BYTES,
                     "the service's share of the listener",

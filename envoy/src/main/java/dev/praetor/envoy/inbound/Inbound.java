@@ -83,8 +83,7 @@ public final class Inbound {
         InboundSecurity security = new InboundSecurity(
                 new MeshTls(proxy.service(), settings.sds()),
                 settings.protocol(),
-                HttpProtocols.alpn(settings.protocol()),
-                settings.denyAtHandshake());
+                HttpProtocols.alpn(settings.protocol()));
         if (!settings.publicListenerJson().isEmpty()) {
             return List.of(new CustomPublicListener(
                     FixedResource.parse(ResourceType.LISTENER, ESCAPE_HATCH, settings.publicListenerJson())

@@ -25,9 +25,8 @@ import java.util.stream.Stream;
  * gateways all get their mutual TLS, request normalization and intentions here, and only together.
  *
  * @param alpn the protocols that the TLS handshake offers
- * @param denyAtHandshake whether the TLS handshake fails for clients that no intention allows
  */
-public record InboundSecurity(MeshTls tls, String protocol, List<String> alpn, boolean denyAtHandshake) {
+public record InboundSecurity(MeshTls tls, String protocol, List<String> alpn) {
     /** The filters that may precede intentions, because they forward nothing and should see denied traffic too. */
     private static final Set<String> LEADING = Set.of(
             "envoy.extensions.filters.network.connection_limit.v3.ConnectionLimit",
@@ -46,17 +45,18 @@ public record InboundSecurity(MeshTls tls, String protocol, List<String> alpn, b
     public UnaryOperator<Message> read(Reader reader) {
         Authorization authorization = Authorization.read(reader, tls.service());
         List<PeerBundle> peers = TrustedPeers.of(reader, tls.service());
-        Message socket = tls.downstreamSocket(
-                reader, alpn, denyAtHandshake ? authorization.possibleClients() : List.of(), peers);
         List<Message> guard =
                 peers.isEmpty() ? List.of() : List.of(CertificateGuard.forService(reader.get(new TrustDomain())));
         RequestNormalization normalization = RequestNormalization.read(reader);
         return chain -> {
             List<Message> filters = chain.messages("filters");
-            Message authorized = http() && !filters.isEmpty() && FilterChains.isHttpManager(filters.getLast())
+            boolean http = http() && !filters.isEmpty() && FilterChains.isHttpManager(filters.getLast());
+            Message authorized = http
                     ? FilterChains.mapHttpManager(
                             chain, manager -> authorize(normalization.applyTo(manager), authorization))
                     : prepend(chain, "filters", List.of(authorization.networkFilter()));
+            // A denied HTTP client completes the handshake, so that it gets a 403.
+            Message socket = tls.downstreamSocket(reader, alpn, http ? List.of() : authorization.tcpClients(), peers);
             return prepend(authorized, "filters", guard).with("transport_socket", socket);
         };
     }

@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -123,23 +124,38 @@ public final class Authorization {
     }
 
     /**
-     * Returns string matchers for the SPIFFE IDs that the filters might allow; none if the default policy allows all.
-     * They cannot express exceptions to a wildcard, so the filters are still needed.
+     * Returns string matchers for the SPIFFE IDs that {@link #networkFilter} admits; none if it admits all. The TLS
+     * handshake must check them, because the filter runs only when a client sends data, which a reader never has to.
      */
-    public List<Message> possibleClients() {
-        if (defaultAllow) {
+    public List<Message> tcpClients() {
+        if (defaultAllow && !restrictsPeers && !principals.hasPeers() && !restrictsLocal(_ -> true)) {
             return List.of();
         }
-        List<Message> matchers = rules.stream()
-                .filter(rule -> allowsAllRequests(rule)
-                        || rule.permissions().stream().anyMatch(p -> p.action().equals(ALLOW)))
-                .flatMap(rule -> rule.sourcePeer().isEmpty()
-                        ? Stream.of(principals.idMatcher(rule))
-                        : Stream.of(principals.idMatcher(rule), principals.meshGatewayMatcher()))
-                .distinct()
-                .toList();
+        List<Message> matchers = new ArrayList<>(
+                principals.domains().stream().flatMap(this::tcpServices).toList());
+        if (defaultAllow && !deniesAgents() && !principals.hasPeers()) {
+            matchers.add(principals.agentMatcher());
+        }
+        if (defaultAllow && !deniesHiddenCallers()) {
+            matchers.add(principals.meshGatewayMatcher());
+        }
         // Envoy reads an empty list as "any client".
         return matchers.isEmpty() ? List.of(principals.nobodyMatcher()) : matchers;
+    }
+
+    private Stream<Message> tcpServices(String domain) {
+        Map<Boolean, List<String>> restricted = rules.stream()
+                .filter(rule -> principals.domainOf(rule).equals(domain))
+                .collect(Collectors.partitioningBy(
+                        Authorization::restricts, Collectors.mapping(IntentionRule::source, Collectors.toList())));
+        List<String> allowed = restricted.getOrDefault(false, List.of());
+        List<String> denied = restricted.getOrDefault(true, List.of());
+        if (defaultAllow && denied.isEmpty() && !domain.equals(principals.localDomain())) {
+            return Stream.of(principals.peerMatcher(domain));
+        }
+        return allowed.contains(Principals.WILDCARD) || (defaultAllow && !denied.contains(Principals.WILDCARD))
+                ? principals.otherServiceMatchers(domain, denied)
+                : principals.serviceMatchers(domain, allowed);
     }
 
     /** Returns whether the HTTP filters need the {@code x-forwarded-client-cert} header of a mesh gateway. */
@@ -155,19 +171,28 @@ public final class Authorization {
         if (!defaultAllow) {
             return Map.of();
         }
-        List<IntentionRule> local = rules.stream()
-                .filter(rule -> rule.sourcePeer().isEmpty() && restricts(rule))
-                .toList();
-        boolean wildcard = local.stream().anyMatch(rule -> rule.source().equals(Principals.WILDCARD));
         List<Message> clients = new ArrayList<>();
-        if (wildcard) {
+        if (deniesAgents()) {
             clients.add(principals.agent());
         }
-        if (wildcard || restrictsPeers || (principals.hasPeers() && !local.isEmpty())) {
+        if (deniesHiddenCallers()) {
             clients.add(hiddenCaller);
         }
         restrictedPeerDomains().forEach(domain -> clients.add(principals.otherNamespaces(domain)));
         return clients.isEmpty() ? Map.of() : Map.of("praetor-unidentified", policy(clients, List.of(Logic.ALWAYS)));
+    }
+
+    private boolean deniesAgents() {
+        return restrictsLocal(Principals.WILDCARD::equals);
+    }
+
+    private boolean deniesHiddenCallers() {
+        return deniesAgents() || restrictsPeers || (principals.hasPeers() && restrictsLocal(_ -> true));
+    }
+
+    private boolean restrictsLocal(Predicate<String> source) {
+        return rules.stream()
+                .anyMatch(rule -> rule.sourcePeer().isEmpty() && restricts(rule) && source.test(rule.source()));
     }
 
     private Set<String> restrictedPeerDomains() {

@@ -8,13 +8,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 
 /** Identifies the sources of intentions by their SPIFFE IDs. */
 final class Principals {
 
     static final String WILDCARD = "*";
 
+    private static final int NAMES_PER_MATCHER = 256;
     private static final Pattern REGEX_SYNTAX = Pattern.compile("[\\\\.+*?()|\\[\\]{}^$]");
 
     /** The fields before the URI. Envoy escapes a separator in the subject with a backslash. */
@@ -33,9 +37,20 @@ final class Principals {
         return rule.sourcePeer().isEmpty() ? trustDomain : peerDomains.getOrDefault(rule.sourcePeer(), "");
     }
 
+    String localDomain() {
+        return trustDomain;
+    }
+
+    /** Returns the local trust domain and those of the peers. */
+    Set<String> domains() {
+        Set<String> domains = new TreeSet<>(peerDomains.values());
+        domains.add(trustDomain);
+        return domains;
+    }
+
     /** Matches a client that presents the source's certificate. */
     Message direct(IntentionRule rule) {
-        return authenticated(idMatcher(rule));
+        return authenticated(regex("^" + idPattern(rule) + "$"));
     }
 
     /**
@@ -80,15 +95,34 @@ final class Principals {
 
     /** Matches client agents and servers, which get certificates from the same CA as services. */
     Message agent() {
-        return authenticated(regex("^spiffe://[^/]*/agent/.*$"));
+        return authenticated(agentMatcher());
+    }
+
+    Message agentMatcher() {
+        return regex("^spiffe://[^/]*/agent/.*$");
     }
 
     Message meshGateway() {
         return authenticated(meshGatewayMatcher());
     }
 
-    Message idMatcher(IntentionRule rule) {
-        return regex("^" + idPattern(rule) + "$");
+    /** Returns string matchers for the named services. Each covers many, because Envoy tries them in turn. */
+    Stream<Message> serviceMatchers(String domain, List<String> services) {
+        return services.stream()
+                .map(service -> quote(escaped(service)))
+                .gather(Gatherers.windowFixed(NAMES_PER_MATCHER))
+                .map(names -> regex("^" + servicePrefix(domain) + "(?:" + String.join("|", names) + ")$"));
+    }
+
+    /** Returns string matchers for all services of the default namespace except the named ones. */
+    Stream<Message> otherServiceMatchers(String domain, List<String> excluded) {
+        return OtherNames.patterns(excluded.stream().map(this::escaped).toList()).stream()
+                .map(name -> regex("^" + servicePrefix(domain) + name + "$"));
+    }
+
+    /** Returns a string matcher for a peer's services in any namespace and partition. */
+    Message peerMatcher(String domain) {
+        return regex("^spiffe://" + domain + SpiffeId.Service.ENTERPRISE_PATH + "$");
     }
 
     Message meshGatewayMatcher() {
@@ -101,15 +135,18 @@ final class Principals {
     }
 
     private String idPattern(IntentionRule rule) {
-        String service = rule.source().equals(WILDCARD) ? "[^/]+" : namePattern(rule.source());
-        return "spiffe://" + domainOf(rule) + "/ns/default/dc/[^/]+/svc/" + service;
+        String service = rule.source().equals(WILDCARD) ? "[^/]+" : quote(escaped(rule.source()));
+        return servicePrefix(domainOf(rule)) + service;
     }
 
-    /** Returns a regular expression for exactly one service name, as it appears in certificates. */
-    private String namePattern(String service) {
+    private static String servicePrefix(String domain) {
+        return "spiffe://" + domain + "/ns/default/dc/[^/]+/svc/";
+    }
+
+    /** Returns a service name as it appears in certificates. */
+    private String escaped(String service) {
         int start = new SpiffeId.Service(trustDomain, "dc", "").uri().length();
-        String escaped = new SpiffeId.Service(trustDomain, "dc", service).uri().substring(start);
-        return quote(escaped);
+        return new SpiffeId.Service(trustDomain, "dc", service).uri().substring(start);
     }
 
     static String quote(String literal) {

@@ -7,6 +7,7 @@ import dev.praetor.model.config.intention.IntentionHTTPPermission;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -20,13 +21,7 @@ final class RequestMatchers {
             return Logic.ALWAYS;
         }
         List<Message> criteria = new ArrayList<>();
-        if (!http.pathExact().isEmpty()) {
-            criteria.add(Message.of("url_path.path.exact", http.pathExact()));
-        } else if (!http.pathPrefix().isEmpty()) {
-            criteria.add(Message.of("url_path.path.prefix", http.pathPrefix()));
-        } else if (!http.pathRegex().isEmpty()) {
-            criteria.add(Message.of("url_path.path.safe_regex.regex", http.pathRegex()));
-        }
+        path(http, denies).ifPresent(criteria::add);
         for (IntentionHTTPHeaderPermission header : Lists.orEmpty(http.header())) {
             criteria.add(header(header, denies));
         }
@@ -36,6 +31,38 @@ final class RequestMatchers {
                     .with("header.string_match.safe_regex.regex", String.join("|", methods)));
         }
         return Logic.PERMISSIONS.allOf(criteria);
+    }
+
+    /**
+     * A deny matches every spelling of its path, and an allow only the one that it names. A path that hides a
+     * {@code ..} segment may lead anywhere, so it matches every deny, and no allow that is limited to some paths.
+     */
+    private static Optional<Message> path(IntentionHTTPPermission http, boolean denies) {
+        Message literal;
+        String spellings;
+        if (!http.pathExact().isEmpty()) {
+            literal = Message.of("url_path.path.exact", http.pathExact());
+            spellings = denies ? PathSpellings.ofExact(http.pathExact()) : "";
+        } else if (!http.pathPrefix().isEmpty()) {
+            literal = Message.of("url_path.path.prefix", http.pathPrefix());
+            spellings = denies ? PathSpellings.ofPrefix(http.pathPrefix()) : "";
+        } else if (!http.pathRegex().isEmpty()) {
+            literal = pathRegex(http.pathRegex());
+            spellings = denies ? PathSpellings.ofRegex(http.pathRegex()) : "";
+        } else {
+            return Optional.empty();
+        }
+        if (http.pathPrefix().equals("/") || (!denies && !http.pathExact().isEmpty())) {
+            return Optional.of(literal);
+        }
+        return Optional.of(
+                denies
+                        ? pathRegex(PathSpellings.TRAVERSAL + "|" + spellings)
+                        : Logic.PERMISSIONS.except(literal, List.of(pathRegex(PathSpellings.TRAVERSAL))));
+    }
+
+    private static Message pathRegex(String regex) {
+        return Message.of("url_path.path.safe_regex.regex", regex);
     }
 
     /**

@@ -98,8 +98,8 @@ class InboundTest {
     }
 
     @Test
-    void denyAtHandshakeRestrictsClientCertificates() {
-        Scenario scenario = web("\"Config\": {\"praetor_deny_at_handshake\": true}")
+    void aTcpListenerDeniesAtTheHandshakeWhateverTheRemovedOptionSays() {
+        Scenario scenario = web("\"Config\": {\"praetor_deny_at_handshake\": false}")
                 .override(new Input.DefaultAllow(), () -> false);
         assertThat(new ProxyResources(scenario, PROXY)
                         .tree(ResourceType.LISTENER, "public_listener")

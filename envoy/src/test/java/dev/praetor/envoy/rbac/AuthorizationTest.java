@@ -24,12 +24,16 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Evaluates the generated filters as Envoy does, and compares each decision with the documented intention model. */
 @Tag("slow")
@@ -71,7 +75,7 @@ class AuthorizationTest {
             Authorization authorization = new Authorization(rules, defaultAllow, PRINCIPALS, PROVIDERS);
             Message tcp = rules(authorization.networkFilter());
             Message http = rules(authorization.httpFilters().getLast());
-            List<Message> handshake = authorization.possibleClients();
+            List<Message> handshake = authorization.tcpClients();
             for (int i = 0; i < 20; i++) {
                 Request request = request();
                 Optional<IntentionRule> rule = rules.stream()
@@ -88,10 +92,10 @@ class AuthorizationTest {
                 boolean expectedTcp = rule.map(r -> r.action().equals("allow") && r.jwt() == null)
                         .orElse(defaultAllow);
                 boolean connects =
-                        handshake.isEmpty() || handshake.stream().anyMatch(m -> matches(m, spiffeId(request)));
-                assertThat(List.of(decide(http, request), decide(tcp, overTcp), connects || !expected))
+                        handshake.isEmpty() || handshake.stream().anyMatch(m -> matches(m, spiffeId(overTcp)));
+                assertThat(List.of(decide(http, request), decide(tcp, overTcp), connects))
                         .as(() -> request + " with default allow " + defaultAllow + " and " + rules)
-                        .isEqualTo(List.of(expectedHttp, expectedTcp, true));
+                        .isEqualTo(List.of(expectedHttp, expectedTcp, expectedTcp));
                 allowed += expected ? 1 : 0;
             }
         }
@@ -104,10 +108,78 @@ class AuthorizationTest {
         IntentionRule api = new IntentionRule("api", "", "db", "deny", List.of(), null, 9);
         String id = spiffeId(new Request(Origin.LOCAL, "api", "/", Map.of(), Map.of()));
         for (List<IntentionRule> rules : List.of(List.of(api, web), List.<IntentionRule>of())) {
-            assertThat(new Authorization(rules, false, PRINCIPALS, PROVIDERS).possibleClients())
+            assertThat(new Authorization(rules, false, PRINCIPALS, PROVIDERS).tcpClients())
                     .isNotEmpty()
                     .noneMatch(matcher -> matches(matcher, id));
         }
+    }
+
+    @Test
+    void handshakeExcludesExactlyTheDeniedNamesOfALongList() {
+        Supplier<String> name = () -> "s" + String.join("", some(7, () -> pick(List.of("a", "b", "-", ".", "&"))));
+        Set<String> denied = Stream.generate(name).limit(1500).collect(Collectors.toSet());
+        List<IntentionRule> rules = denied.stream()
+                .map(source -> new IntentionRule(source, "", "db", "deny", List.of(), null, 9))
+                .toList();
+        List<Pattern> matchers = new Authorization(rules, true, PRINCIPALS, PROVIDERS)
+                .tcpClients().stream()
+                        .map(matcher -> Pattern.compile(matcher.string("safe_regex.regex")))
+                        .toList();
+
+        assertThat(matchers).hasSizeGreaterThan(5);
+        assertThat(Stream.concat(denied.stream(), Stream.generate(name).limit(1500)))
+                .allMatch(client -> denied.contains(client)
+                        != matchers.stream()
+                                .anyMatch(matcher -> matcher.matcher(new SpiffeId.Service(DOMAIN, "dc1", client).uri())
+                                        .matches()));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        /admin/users            | true
+        //admin/users           | true
+        /admin//users           | true
+        /%2Fadmin/users         | true
+        /admin%2fusers          | true
+        /admin%5Cusers          | true
+        /.%2Fadmin/users        | true
+        /admin;v=1/users        | true
+        /admin/users;v=1        | true
+        /public/..%2Fadmin/keys | true
+        /public/..;/admin/keys  | true
+        /administrator/users    | false
+        /public//admin/users    | false
+        /projects/a%2Fb         | false
+        /public/a..b/...        | false
+        """)
+    void aDenyMatchesEverySpellingOfItsPath(String path, boolean denied) {
+        for (IntentionHTTPPermission admin : List.of(
+                new IntentionHTTPPermission("/admin/users", "", "", null, null),
+                new IntentionHTTPPermission("", "/admin/", "", null, null),
+                new IntentionHTTPPermission("", "", "^/admin\\/[^/]+$", null, null),
+                new IntentionHTTPPermission("", "", "\\Q/admin/\\E.*", null, null))) {
+            assertThat(admits(new IntentionPermission("deny", admin, null), true, path))
+                    .as("%s", admin)
+                    .isEqualTo(!denied);
+        }
+    }
+
+    @Test
+    void anAllowDoesNotMatchAPathThatLeavesItsPrefix() {
+        IntentionPermission allow =
+                new IntentionPermission("allow", new IntentionHTTPPermission("", "/public/", "", null, null), null);
+
+        assertThat(List.of("/public/a%2Fb", "/public/..%2Fadmin", "/public/%2e%2e%5cadmin", "//public/a"))
+                .filteredOn(path -> admits(allow, false, path))
+                .containsExactly("/public/a%2Fb");
+    }
+
+    private static boolean admits(IntentionPermission permission, boolean defaultAllow, String path) {
+        IntentionRule web = new IntentionRule("web", "", "db", "", List.of(permission), null, 9);
+        Message filter = new Authorization(List.of(web), defaultAllow, PRINCIPALS, PROVIDERS)
+                .httpFilters()
+                .getLast();
+        return decide(rules(filter), new Request(Origin.LOCAL, "web", path, Map.of(), Map.of()));
     }
 
     @Test

@@ -40,7 +40,8 @@ class RecordingsTest {
             ".*max_(pending_)?requests = 0");
 
     /** The lines that Consul never sends. AuthorizationTest and IntentionOracleTest cover their effect. */
-    private static final String ADDITIONS = ".*(policies\\.praetor-unidentified\\..*|clock_skew_seconds = \\d+)";
+    private static final String ADDITIONS = ".*(policies\\.praetor-unidentified\\..*|clock_skew_seconds = \\d+"
+            + "|filter_chains.*match_typed_subject_alt_names.*)";
 
     private static final Message ENVOY_DEFAULTS =
             Message.of("health_status", "HEALTHY").with("load_balancing_weight", 1);
@@ -97,6 +98,9 @@ class RecordingsTest {
         resources.values().forEach(lines -> lines.removeIf(line -> line.matches(FIXES.getOrDefault(scenario, ""))));
         for (List<String> lines : resources.values()) {
             lines.removeIf(line -> line.matches(ADDITIONS));
+            // A path also has other spellings, so only its place in the rules is the same.
+            lines.removeIf(line -> line.matches(".*\\[1]\\.not_rule\\.url_path.* = \\.\\*.*\\)\\?"));
+            lines.replaceAll(line -> line.replaceFirst("(\\.and_rules\\.rules\\[0])*\\.url_path.*", ".url_path"));
             // Of the pattern for a forwarded certificate, only the SPIFFE ID is the same.
             lines.replaceAll(line -> line.replaceFirst("regex = \\^.*URI=(spiffe:[^(]+).*", "regex = $1"));
         }

@@ -26,6 +26,7 @@ final class InboundPaths {
     private final Node node;
     private final String trustDomain;
     private final int application;
+    private final int feed;
     private final List<Entrance> entrances = new ArrayList<>();
 
     private InboundPaths(TestMesh mesh, KeyedCluster cluster) throws IOException {
@@ -33,21 +34,25 @@ final class InboundPaths {
         this.node = cluster.node();
         this.trustDomain = cluster.trustDomain();
         this.application = mesh.startApplication();
+        this.feed = mesh.startFeed();
     }
 
     static List<Entrance> start(TestMesh mesh, KeyedCluster cluster) throws IOException {
-        List<?> exports = Stream.of("shop", "shop-tcp", "custom", "linked", "linked-tcp")
+        List<?> exports = Stream.of("shop", "shop-tcp", "custom", "linked", "linked-tcp", "feed-tcp", "linked-feed-tcp")
                 .map(name -> Map.of("Name", name, "Consumers", List.of(Map.of("Peer", IntentionModel.PEER))))
                 .toList();
         cluster.node().configure("""
             {"Kind": "proxy-defaults", "Name": "global", "Config": {"protocol": "http"}}
             {"Kind": "service-defaults", "Name": "shop-tcp", "Protocol": "tcp"}
             {"Kind": "service-defaults", "Name": "linked-tcp", "Protocol": "tcp"}
+            {"Kind": "service-defaults", "Name": "feed-tcp", "Protocol": "tcp"}
+            {"Kind": "service-defaults", "Name": "linked-feed-tcp", "Protocol": "tcp"}
             {"Kind": "exported-services", "Name": "default", "Services": %s}
             """.formatted(KeyedCluster.json(exports)));
         InboundPaths paths = new InboundPaths(mesh, cluster);
         paths.sidecar("sidecar", Kind.HTTP, "shop", "");
         paths.sidecar("sidecar", Kind.TCP, "shop-tcp", "");
+        paths.sidecar("sidecar", Kind.FEED, "feed-tcp", "");
         paths.sidecar("custom listener", Kind.HTTP, "custom", CUSTOM_LISTENER);
         paths.sidecar("built-in proxy", Kind.BUILT_IN, "plain", "");
         paths.entrances.add(new Entrance("authorize", Kind.AUTHORIZE, "shop", 0, ""));
@@ -60,7 +65,11 @@ final class InboundPaths {
     private void registerApplication(String service) {
         node.put("/v1/agent/service/register", """
             {"Name": "%s", "Address": "127.0.0.1", "Port": %d}
-            """.formatted(service, application));
+            """.formatted(service, portOf(service)));
+    }
+
+    private int portOf(String service) {
+        return service.contains("feed") ? feed : application;
     }
 
     private void sidecar(String name, Kind kind, String service, String listener) throws IOException {
@@ -71,7 +80,7 @@ final class InboundPaths {
             {"Kind": "connect-proxy", "Name": "%s", "Address": "127.0.0.1", "Port": %d, "Proxy": {
               "DestinationServiceName": "%s", "LocalServicePort": %d, "Config": {"envoy_public_listener_json": %s}}}
             """.formatted(
-                        id, port, service, application, KeyedCluster.json(listener.formatted(port))));
+                        id, port, service, portOf(service), KeyedCluster.json(listener.formatted(port))));
         if (kind == Kind.BUILT_IN) {
             mesh.startBuiltInProxy(node, id);
         } else {
@@ -81,7 +90,7 @@ final class InboundPaths {
     }
 
     private void terminatingGateway() throws IOException {
-        List<String> services = List.of("linked", "linked-tcp", IntentionModel.NOT_EXPORTED);
+        List<String> services = List.of("linked", "linked-tcp", "linked-feed-tcp", IntentionModel.NOT_EXPORTED);
         node.configure("""
             {"Kind": "terminating-gateway", "Name": "terminating", "Services": %s}
             """.formatted(KeyedCluster.json(
@@ -89,7 +98,7 @@ final class InboundPaths {
         int port = gateway("terminating");
         for (String service : services) {
             registerApplication(service);
-            Kind kind = service.endsWith("tcp") ? Kind.TCP : Kind.HTTP;
+            Kind kind = service.contains("feed") ? Kind.FEED : service.endsWith("tcp") ? Kind.TCP : Kind.HTTP;
             entrances.add(new Entrance(
                     "terminating gateway", kind, service, port, service + ".default.dc1.internal." + trustDomain));
         }
@@ -102,6 +111,7 @@ final class InboundPaths {
             entrances.add(new Entrance("mesh gateway", Kind.PEERED_HTTP, service, port, service + suffix));
         }
         entrances.add(new Entrance("mesh gateway", Kind.TCP, "shop-tcp", port, "shop-tcp" + suffix));
+        entrances.add(new Entrance("mesh gateway", Kind.FEED, "feed-tcp", port, "feed-tcp" + suffix));
         entrances.add(
                 new Entrance("mesh gateway", Kind.HTTP, "shop", port, "shop.default.dc1.internal." + trustDomain));
     }

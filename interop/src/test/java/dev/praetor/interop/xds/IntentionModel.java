@@ -42,6 +42,8 @@ record IntentionModel(Map<String, Entry> entries, boolean defaultAllow, boolean 
     enum Kind {
         HTTP,
         TCP,
+        /** A TCP service that sends first, to a caller that never sends. */
+        FEED,
         /** A mesh gateway that terminates the TLS of peers. */
         PEERED_HTTP,
         /** An ingress or API gateway, which calls under its own name. */
@@ -66,6 +68,8 @@ record IntentionModel(Map<String, Entry> entries, boolean defaultAllow, boolean 
                     "/admin/%2e%2e" + path,
                     "/." + path,
                     path.replace("/keys", "//keys"),
+                    path.replace("/keys", "%2Fkeys"),
+                    path.replace("/admin/", "//admin/"),
                     path.replace("i", "%69"));
             return new Request(
                     pick(random, METHODS),
@@ -106,13 +110,10 @@ record IntentionModel(Map<String, Entry> entries, boolean defaultAllow, boolean 
         if (entry.jwt() && request.token() != Token.GUEST && request.token() != Token.ADMIN) {
             return false;
         }
-        String path = request.spelling().contains("//") && !mergeSlashes ? request.spelling() : request.path();
+        boolean kept = request.spelling().contains("%2F") || (request.spelling().contains("//") && !mergeSlashes);
         for (Permission permission : source.permissions()) {
-            boolean onPath = switch (permission.match()) {
-                case "PathExact" -> path.equals(permission.path());
-                case "PathPrefix" -> path.startsWith(permission.path());
-                default -> path.matches(permission.path());
-            };
+            boolean onPath = matches(permission, kept ? request.spelling() : request.path())
+                    || (!permission.allow() && matches(permission, request.path()));
             if (onPath
                     && permission.methods().contains(request.method())
                     && (request.debugHeader() || !permission.debugHeader())) {
@@ -120,6 +121,14 @@ record IntentionModel(Map<String, Entry> entries, boolean defaultAllow, boolean 
             }
         }
         return source.permissions().isEmpty() ? source.allow() : defaultAllow;
+    }
+
+    private static boolean matches(Permission permission, String path) {
+        return switch (permission.match()) {
+            case "PathExact" -> path.equals(permission.path());
+            case "PathPrefix" -> path.startsWith(permission.path());
+            default -> path.matches(permission.path());
+        };
     }
 
     /** Returns whether any intention could let this kind of caller in. */
@@ -130,6 +139,7 @@ record IntentionModel(Map<String, Entry> entries, boolean defaultAllow, boolean 
             case LOCAL -> kind != Kind.PEERED_HTTP;
             case PEER ->
                 kind == Kind.TCP
+                        || kind == Kind.FEED
                         || (kind == Kind.HTTP && exported && defaultAllow)
                         || (kind == Kind.PEERED_HTTP && !caller.name().matches(".*[,;].*"));
             case AGENT -> defaultAllow && !exported;

@@ -68,7 +68,12 @@ final class MeshCallers {
         }
         String name = IntentionModel.pick(random, IntentionModel.NAMES);
         if (entrance.kind() != Kind.AUTHORIZE && random.nextInt(4) == 0) {
-            return IntentionModel.pick(random, unusual(name));
+            // Envoy can reject a malformed certificate of a trusted CA only once the caller sends data.
+            return IntentionModel.pick(
+                    random,
+                    unusual(name).stream()
+                            .filter(caller -> entrance.kind() != Kind.FEED || caller.origin() != Origin.INVALID)
+                            .toList());
         }
         boolean usualOrigin = entrance.kind() == Kind.AUTHORIZE || random.nextInt(3) > 0;
         List<String> dnsNames = random.nextBoolean() ? List.of() : List.of("host.example");
@@ -109,7 +114,9 @@ final class MeshCallers {
         try (Socket plain = new Socket(InetAddress.getLoopbackAddress(), entrance.port())) {
             plain.setSoTimeout(TIMEOUT_MILLIS);
             plain.setTcpNoDelay(true);
-            return exchange(entrance.kind() == Kind.EDGE ? plain : secure(plain, entrance, caller), text(request));
+            return exchange(
+                    entrance.kind() == Kind.EDGE ? plain : secure(plain, entrance, caller),
+                    entrance.kind() == Kind.FEED ? "" : text(request));
         } catch (IOException e) {
             return e.toString();
         }

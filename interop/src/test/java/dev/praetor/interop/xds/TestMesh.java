@@ -15,6 +15,9 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -197,6 +200,25 @@ final class TestMesh implements AutoCloseable {
         server.start();
         cleanup.push(() -> server.stop(0));
         return server.getAddress().getPort();
+    }
+
+    /** Starts a TCP server that sends a status line without waiting for a request, and returns its port. */
+    int startFeed() throws IOException {
+        ServerSocketChannel server =
+                ServerSocketChannel.open().bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+        // The interrupt closes the channel.
+        cleanup.push(Thread.ofVirtual().start(() -> feed(server))::interrupt);
+        return server.socket().getLocalPort();
+    }
+
+    private static void feed(ServerSocketChannel server) {
+        while (server.isOpen()) {
+            try (SocketChannel connection = server.accept()) {
+                connection.write(StandardCharsets.US_ASCII.encode("HTTP/1.1 200"));
+            } catch (IOException closed) {
+                // A proxy closes its connection when it denies the caller.
+            }
+        }
     }
 
     HttpResponse<String> get(int port, String path) throws IOException, InterruptedException {
