@@ -10,6 +10,7 @@ import dev.praetor.model.wire.JsonWriter;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -53,9 +54,17 @@ final class Keystone {
         token = api.secret(setting("token", "OS_AUTH_TOKEN"));
         credentialId = setting("application_credential_id", "OS_APPLICATION_CREDENTIAL_ID");
         credentialSecret = api.secret(setting("application_credential_secret", "OS_APPLICATION_CREDENTIAL_SECRET"));
-        tls = setting("insecure", "OS_INSECURE").isEmpty()
-                ? null
-                : KubernetesServer.tls(new byte[0], true, null, api.environment());
+        tls = isInsecure() ? KubernetesServer.tls(new byte[0], true, null, api.environment()) : null;
+    }
+
+    private boolean isInsecure() throws IOException {
+        String value = setting("insecure", "OS_INSECURE");
+        return switch (value.toLowerCase(Locale.ROOT)) {
+            case "1", "t", "true", "y", "yes", "on" -> true;
+            case "", "0", "f", "false", "n", "no", "off" -> false;
+            default ->
+                throw new IOException("insecure or OS_INSECURE must be true or false, not " + GoQuote.quote(value));
+        };
     }
 
     private String setting(String key, String... variables) {

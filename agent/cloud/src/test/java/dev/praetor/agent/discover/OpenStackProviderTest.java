@@ -182,6 +182,9 @@ class OpenStackProviderTest {
             secure.respond(ONE_SERVER);
 
             assertThatThrownBy(() -> secure.discover(entry)).hasMessageContaining("certificate");
+            assertThatThrownBy(() -> secure.discover(entry + " insecure=false")).hasMessageContaining("certificate");
+            assertThatThrownBy(() -> secure.discover(entry + " insecure=never"))
+                    .hasMessageContaining("must be true or false, not \"never\"");
             assertThat(secure.requests).isEmpty();
             assertThat(secure.discover(entry + " insecure=yes")).containsExactly("10.0.0.1");
         }
