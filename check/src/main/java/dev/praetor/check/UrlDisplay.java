@@ -8,7 +8,7 @@ import java.net.MalformedURLException;
 
 /** How much of an HTTP check's URL its output may show. Pure. */
 public enum UrlDisplay {
-    /** Everything but passwords and known secret parameters, for the checks of agents. */
+    /** Everything but passwords and query values, for the checks of agents. */
     REDACTED,
 
     /**

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * Removes credentials from a URL before it appears in a log, an error or the output of a check. Accepts malformed URLs,
@@ -29,13 +30,21 @@ public final class RedactedUrl {
     /** Secret names that are too short to search for inside other names. */
     private static final Set<String> SECRET_NAMES = Set.of("key", "auth", "sig", "pass", "pwd", "jwt");
 
+    /** A query parameter's name, if it has one, and its value. */
+    private static final Pattern PARAMETER = Pattern.compile("([^&=]*=)?([^&]*)");
+
     private RedactedUrl() {}
 
-    /** The URL with {@code hidden} in place of its password and the values of secret query parameters. */
+    /** The URL with {@code hidden} in place of its password and of every query value, since any can be a secret. */
     public static String of(String url) {
         String redacted = withoutPassword(url);
-        int query = redacted.indexOf('?');
-        return query < 0 ? redacted : redacted.substring(0, query + 1) + query(redacted.substring(query + 1), HIDDEN);
+        int start = redacted.indexOf('?') + 1;
+        return start == 0
+                ? redacted
+                : redacted.substring(0, start)
+                        + PARAMETER
+                                .matcher(redacted.substring(start))
+                                .replaceAll(match -> match.group(2).isEmpty() ? "$0" : "$1" + HIDDEN);
     }
 
     private static String withoutPassword(String url) {
@@ -62,8 +71,8 @@ public final class RedactedUrl {
     }
 
     /**
-     * A query string with {@code replacement} in place of the values of secret parameters. Names may be
-     * percent-encoded.
+     * A query string of the agent's own API, with {@code replacement} in place of the values of secret parameters.
+     * Names may be percent-encoded.
      */
     public static String query(String query, String replacement) {
         StringBuilder out = new StringBuilder();

@@ -2,6 +2,7 @@ package dev.praetor.agent.config;
 
 import dev.praetor.agent.discover.AddressCommand;
 import dev.praetor.agent.discover.DiscoverSpec;
+import dev.praetor.base.text.RedactedUrl;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Replaces secrets in the reported configuration with {@code hidden}: values with secret-looking names, secrets inside
- * strings ({@code secret_access_key=…}, {@code ?token=…}, {@code X-Consul-Token: …}) and passwords in URLs. Consul
+ * strings ({@code secret_access_key=…}, {@code ?token=…}, {@code X-Consul-Token: …}) and the passwords and query values of URLs. Consul
  * redacts names that contain key, token or secret; this class also redacts passwords, and a check's header values,
  * request body and script arguments. Pure.
  */
@@ -37,6 +38,9 @@ final class Secrets {
 
     /** {@code //user:password@}. */
     private static final Pattern ADDRESS = Pattern.compile("(//[^\\s/?#:@]*:)([^\\s/?#]+)(@)");
+
+    /** A URL with a query, in which any value can be a secret. */
+    private static final Pattern QUERY = Pattern.compile("://[^\\s?\"']{0,2048}+\\?[^\\s\"']+");
 
     /** Substrings that mark a name as secret, ignoring case. */
     private static final List<String> MARKERS = List.of((WORDS + "|authorization|cookie").split("\\|", -1));
@@ -107,6 +111,7 @@ final class Secrets {
 
     private static String hideNamed(String text) {
         String hidden = replace(ADDRESS, DiscoverSpec.isSpec(text) ? replace(DISCOVERY, text) : text);
+        hidden = QUERY.matcher(hidden).replaceAll(url -> Matcher.quoteReplacement(RedactedUrl.of(url.group())));
         // The substring test is much faster than the patterns, and few strings pass it.
         return hasMarker(hidden) ? replace(ASSIGNMENT, replace(AUTHORIZATION, hidden)) : hidden;
     }

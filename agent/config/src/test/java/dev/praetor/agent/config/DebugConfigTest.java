@@ -95,7 +95,7 @@ class DebugConfigTest {
         assertThat(output)
                 .doesNotContain("s3cr3t")
                 .contains("provider=aws tag_key=hidden access_key_id=hidden secret_access_key=hidden")
-                .contains("http://joe:hidden@127.0.0.1:1/?token=hidden\\u0026a=b")
+                .contains("http://joe:hidden@127.0.0.1:1/?token=hidden\\u0026a=hidden")
                 .contains("\"ask\",\"hidden\",\"hidden\"");
     }
 
