@@ -18,6 +18,7 @@ import dev.praetor.model.wire.JsonWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -387,6 +388,18 @@ final class KvSyncTest {
 
     private Result export() {
         return shop.run("kv", "export", "-dir=" + shop.directory(), shop.prefix());
+    }
+
+    @Test
+    void onlyTheOwnerCanReadAnExport() throws IOException {
+        Path target = shop.directory().resolve("exported");
+        shop.run("kv", "put", shop.prefix() + "db/password", "hunter2");
+
+        shop.run("kv", "export", "-dir=" + target, shop.prefix());
+
+        assertThat(Files.getPosixFilePermissions(target)).isEqualTo(PosixFilePermissions.fromString("rwx------"));
+        assertThat(Files.getPosixFilePermissions(target.resolve("db/password")))
+                .isEqualTo(PosixFilePermissions.fromString("rw-------"));
     }
 
     @ParameterizedTest

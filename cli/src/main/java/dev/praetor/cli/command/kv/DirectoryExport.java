@@ -1,11 +1,13 @@
 package dev.praetor.cli.command.kv;
 
+import dev.praetor.base.file.FileModes;
 import dev.praetor.base.go.FileErrors;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.model.kv.DirEntry;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.channels.Channels;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -17,13 +19,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes keys as files for {@code kv export -dir} and {@code kv mirror}. It cannot leave the directory: that may
+ * Writes keys as files for {@code kv export -dir} and {@code kv mirror}, readable only by their owner. It cannot leave the directory: that may
  * contain only names that start with a dot, no such name is written, and so no path passes through a link or
  * {@code ..}.
  */
@@ -37,6 +40,9 @@ public final class DirectoryExport {
      */
     public record Result(int exported, List<String> skipped) {}
 
+    private static final String PRIVATE_DIRECTORY = "rwx------";
+    private static final Set<StandardOpenOption> NEW_FILE =
+            Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
     private static final String SAME_NAME = "this file system does not distinguish its name from another key's";
 
     private DirectoryExport() {}
@@ -70,7 +76,8 @@ public final class DirectoryExport {
                     "-dir cannot be standard output. Omit it to print JSON, or use ./- for a directory named -");
         }
         try {
-            Path root = Files.createDirectories(Path.of(directory)).toRealPath();
+            Path root = Files.createDirectories(Path.of(directory), FileModes.initial(PRIVATE_DIRECTORY))
+                    .toRealPath();
             try (Stream<Path> entries = Files.list(root)) {
                 if (entries.anyMatch(entry -> !entry.getFileName().toString().startsWith("."))) {
                     throw new ClientException(
@@ -117,13 +124,16 @@ public final class DirectoryExport {
             }
             Path directory = KeyFiles.isFolder(name) ? path : Objects.requireNonNull(path.getParent());
             // A file system that ignores case would put the keys of "db/" and "DB/" into one directory.
-            if (!Files.createDirectories(directory).toRealPath().equals(directory)) {
+            if (!Files.createDirectories(directory, FileModes.initial(PRIVATE_DIRECTORY))
+                    .toRealPath()
+                    .equals(directory)) {
                 return SAME_NAME;
             }
             if (KeyFiles.isFolder(name)) {
                 return null;
             }
-            try (OutputStream out = Files.newOutputStream(path, StandardOpenOption.CREATE_NEW)) {
+            try (OutputStream out =
+                    Channels.newOutputStream(Files.newByteChannel(path, NEW_FILE, FileModes.initial("rw-------")))) {
                 out.write(value);
             }
             return null;
