@@ -32,7 +32,7 @@ export interface HistoryRecord {
         /** The text of `kv sync -message`. */
         readonly Message?: string;
     };
-    /** Both are null if the values were erased. */
+    /** A version is also null if it was erased, or predates the token's permissions. */
     readonly Before: Version | null;
     readonly After: Version | null;
     /** In a collapsed list: how many earlier records of its series are omitted, and the time of the oldest. */

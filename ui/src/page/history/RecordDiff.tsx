@@ -12,8 +12,8 @@ export function RecordDiff({ record, isReversed }: { record: HistoryRecord; isRe
     const [old, next] = isReversed ? [record.After, record.Before] : [record.Before, record.After];
     const names = isReversed ? ROLLBACK : CHANGE;
     const both = (text: (version: Version | null) => string): Sides => [text(old), text(next)];
-    if (old === null && next === null) {
-        return <p class="diff-note soft">The values were erased from history.</p>;
+    if ((record.Before === null && record.Op !== 'create') || (record.After === null && record.Op !== 'delete')) {
+        return <p class="diff-note soft">The values were erased from history, or predate your token's permissions.</p>;
     }
     if (record.Kind !== 'key') {
         const rules = both((version) => field(version, 'Rules'));

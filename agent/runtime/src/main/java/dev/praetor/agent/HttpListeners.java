@@ -3,6 +3,8 @@ package dev.praetor.agent;
 import dev.praetor.agent.Lifecycle.Start;
 import dev.praetor.agent.Lifecycle.Stop;
 import dev.praetor.agent.audit.AuditLog;
+import dev.praetor.agent.config.AuditConfig;
+import dev.praetor.agent.config.ConfigException;
 import dev.praetor.agent.config.NetworkConfig;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.key.AclKeys;
@@ -59,7 +61,13 @@ final class HttpListeners {
     /** Creates the HTTP server and its audit log. All routes must have been registered. */
     static HttpListeners install(AgentContext agent, LiveSettings settings) {
         AuditLog audit = new AuditLog(agent.permissions, agent.tokens::ofRequests, agent.metrics, agent.clock);
-        agent.lifecycle.onStart(Start.LISTEN, () -> audit.open(agent.config.settings()));
+        agent.lifecycle.onStart(Start.LISTEN, () -> {
+            try {
+                audit.open(AuditConfig.of(agent.config.settings()));
+            } catch (ConfigException | IOException e) {
+                throw new StartException(String.valueOf(e.getMessage()));
+            }
+        });
         agent.lifecycle.onStop(Stop.AUDIT, audit::close);
         EventLoopGroup shared = null;
         if (!agent.config.node().server()) {

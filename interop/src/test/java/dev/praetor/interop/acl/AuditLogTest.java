@@ -3,6 +3,7 @@ package dev.praetor.interop.acl;
 import static dev.praetor.interop.agent.DefaultDenyAgents.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.interop.agent.Executable;
 import dev.praetor.interop.agent.TestAgent;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -214,16 +215,17 @@ class AuditLogTest {
     }
 
     @Test
-    void anUnusableSinkIsReportedAndSkipped() throws IOException {
+    void anUnusableSinkStopsTheAgent() throws IOException {
         Path notADirectory = Files.writeString(directory.resolve("plain"), "");
-        try (TestAgent agent = TestAgent.start(
+        try (TestAgent agent = TestAgent.launch(
+                Executable.path(),
                 directory,
                 List.of(
                         "-dev",
                         "-hcl",
                         "audit { enabled = true, sink \"s\" { path = \"" + notADirectory + "/audit.json\" } }"))) {
-            assertThat(agent.get("/v1/status/leader").statusCode()).isEqualTo(200);
-            assertThat(agent.log()).contains("Failed to open audit sink", notADirectory.toString());
+            assertThat(agent.awaitExit()).isEqualTo(1);
+            assertThat(agent.log()).contains("cannot open the audit sink", notADirectory.toString());
         }
     }
 }

@@ -11,12 +11,14 @@ import org.jspecify.annotations.Nullable;
  * @param description shortened to 256 characters
  * @param createTime {@code null} if the token is not stored
  * @param expirationTime {@code null} if it does not expire
+ * @param edited whether it has changed since its creation
  */
 public record TokenSummary(
         String accessorId,
         String description,
         @Nullable Instant createTime,
-        @Nullable Instant expirationTime) {
+        @Nullable Instant expirationTime,
+        boolean edited) {
 
     private static final int MAX_DESCRIPTION = 256;
 
@@ -25,6 +27,7 @@ public record TokenSummary(
                 token.accessorId(),
                 Excerpt.of(token.description(), MAX_DESCRIPTION),
                 token.createTime(),
-                token.expirationTime());
+                token.expirationTime(),
+                token.raftIndex().modifyIndex() != token.raftIndex().createIndex());
     }
 }

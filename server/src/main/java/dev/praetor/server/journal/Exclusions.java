@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class Exclusions {
 
+    /** Before a default prefix, has its keys recorded. */
+    private static final String OPT_OUT = "!";
+
     private List<String> own;
     private @Nullable List<String> cluster;
 
@@ -52,7 +55,7 @@ final class Exclusions {
         }
     }
 
-    /** After a removal, the default list applies even if this server's files still replace it. */
+    /** After a removal, the default list applies even if this server's files still opt out of it. */
     private void follow(StoredSettings stored) {
         setCluster(
                 stored.removals().containsKey(HistorySettings.EXCLUDE_PREFIXES)
@@ -65,12 +68,17 @@ final class Exclusions {
         current = null;
     }
 
-    /** Returns the same instance until the prefixes may have changed. The cluster's list replaces the default one. */
+    /** Returns the same instance until the prefixes may have changed. Both lists add to the default one. */
     List<String> current() {
         if (current == null) {
             Set<String> prefixes = new LinkedHashSet<>(cluster == null ? List.of() : cluster);
             if (cluster == null || !own.equals(HistorySettings.DEFAULT.excludePrefixes())) {
                 prefixes.addAll(own);
+            }
+            for (String byDefault : HistorySettings.DEFAULT.excludePrefixes()) {
+                if (!prefixes.remove(OPT_OUT + byDefault)) {
+                    prefixes.add(byDefault);
+                }
             }
             current = List.copyOf(prefixes);
         }

@@ -39,6 +39,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** Rebuilds the rows that a query reads as they were at a past point. The cost depends on the later changes to them. */
@@ -62,14 +63,22 @@ public final class PastStates {
      * Rows that the query does not read may be current, and a check may have a later output of the same status.
      *
      * @param authorizer keys that it cannot read may be current or lack their value, so the caller must filter them
+     * @param guard receives the first change of each object whose earlier version is used, and throws to prevent that
      * @throws HistoryException 400 for an invalid point or a query without history, 410 if records are missing,
      *     503 if the read needs too much memory
      */
-    public static StateSnapshot at(JournalView view, String point, Query<?> query, Authorizer authorizer) {
-        return at(view, point, query, authorizer, new ReadBudget());
+    public static StateSnapshot at(
+            JournalView view, String point, Query<?> query, Authorizer authorizer, Consumer<HistoryRecord> guard) {
+        return at(view, point, query, authorizer, guard, new ReadBudget());
     }
 
-    static StateSnapshot at(JournalView view, String point, Query<?> query, Authorizer authorizer, ReadBudget budget) {
+    static StateSnapshot at(
+            JournalView view,
+            String point,
+            Query<?> query,
+            Authorizer authorizer,
+            Consumer<HistoryRecord> guard,
+            ReadBudget budget) {
         List<Selection> selections = new ArrayList<>();
         select(query, selections);
         List<Section> sections = selections.stream()
@@ -92,6 +101,9 @@ public final class PastStates {
                     && !selection.names().prefix()) {
                 changes.putAll(nodeChanges(view, selection.names().name().utf8(), found.values(), index, budget));
             }
+        }
+        if (needsValues(query)) {
+            changes.values().forEach(guard);
         }
         return Rewind.to(index, view.state(), changes.values(), hiddenKeys, budget::charge);
     }

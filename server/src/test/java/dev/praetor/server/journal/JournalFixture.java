@@ -237,7 +237,7 @@ final class JournalFixture implements AutoCloseable {
     }
 
     <T> T at(Object point, Query<T> query) {
-        return query.run(PastStates.at(view(), point.toString(), query, Authorizer.everything()))
+        return query.run(PastStates.at(view(), point.toString(), query, Authorizer.everything(), _ -> {}))
                 .value();
     }
 

@@ -107,7 +107,7 @@ class JournalLimitsTest {
     }
 
     private static <T> T readWithinBudget(JournalFixture fixture, Query<T> query, Authorizer authorizer) {
-        return query.run(PastStates.at(fixture.view(), "10", query, authorizer, new ReadBudget(250_000)))
+        return query.run(PastStates.at(fixture.view(), "10", query, authorizer, _ -> {}, new ReadBudget(250_000)))
                 .value();
     }
 

@@ -196,12 +196,18 @@ class JournalTest {
     }
 
     @Test
+    void exclusionsAddToTheDefaultsUnlessTheyOptOut() {
+        assertThat(new Exclusions(List.of("app/")).current()).containsExactlyInAnyOrder("vault/", "_rexec/", "app/");
+        assertThat(new Exclusions(List.of("!vault/")).current()).containsExactly("_rexec/");
+    }
+
+    @Test
     void replayOfAnOldExclusionHidesNoLaterRecord() {
         try (JournalFixture fixture = new JournalFixture(HistorySettings.DEFAULT, directory)) {
             StateSnapshot empty = fixture.state();
             storeExclusions(fixture, "[\"app/\"]");
             fixture.put("app/hidden", "1");
-            storeExclusions(fixture, "[\"secrets/\"]");
+            storeExclusions(fixture, "[\"secrets/\", \"!vault/\"]");
             fixture.put("app/shown", "1");
             fixture.put("vault/shown", "1");
 
@@ -390,7 +396,8 @@ class JournalTest {
                     .containsExactly(Bytes.of("app"));
 
             fixture.stop();
-            fixture.restart(new HistorySettings(true, Duration.ofDays(1), 1 << 20, List.of()), fixture.state());
+            fixture.restart(
+                    new HistorySettings(true, Duration.ofDays(1), 1 << 20, List.of("!vault/")), fixture.state());
             fixture.put("vault/a", "3");
             assertGone(3, () -> fixture.valueAt(2, "vault/a"));
             assertThat(fixture.valueAt(3, "vault/a")).isEqualTo("2");

@@ -1,6 +1,7 @@
 package dev.praetor.agent.config;
 
 import dev.praetor.agent.config.key.AuditKeys;
+import dev.praetor.agent.config.key.IgnoredKeys;
 import dev.praetor.agent.config.key.Key;
 import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.go.GoParseException;
@@ -14,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
 
 /**
  * The {@code audit} block.
@@ -48,36 +48,32 @@ public record AuditConfig(List<Sink> sinks, boolean includeReads) {
     }
 
     /**
-     * Reads the block. Sinks are checked only if auditing is enabled. An invalid sink is skipped instead of stopping
-     * the agent, because earlier releases started with it.
+     * Reads the block. Sinks are checked only if auditing is enabled.
      *
-     * @param warnings receives each invalid setting, and what is not audited as a result
+     * @throws ConfigException if a sink is invalid, or there is none
      */
-    public static AuditConfig of(Settings settings, Consumer<String> warnings) {
+    public static AuditConfig of(Settings settings) throws ConfigException {
         if (!settings.get(AuditKeys.ENABLED)) {
             return new AuditConfig(List.of(), false);
         }
-        Map<String, Object> configured = settings.get(AuditKeys.SINKS);
+        if (settings.get(IgnoredKeys.AUDIT_RPC)) {
+            throw new ConfigException("audit.rpc_enabled is not supported: only HTTP requests are audited. Remove it");
+        }
         List<Sink> sinks = new ArrayList<>();
-        configured.forEach((name, block) -> {
-            try {
-                Sink sink = sink(name, new Settings(Settings.mapOf(block)));
-                if (sinks.stream().anyMatch(other -> other.path().equals(sink.path()))) {
-                    throw invalid(
-                            name,
-                            AuditKeys.PATH,
-                            "differ from the paths of other sinks",
-                            sink.path().toString());
-                }
-                sinks.add(sink);
-            } catch (ConfigException e) {
-                warnings.accept(e.text() + "; no requests are audited to this sink");
+        for (Map.Entry<String, Object> block : settings.get(AuditKeys.SINKS).entrySet()) {
+            Sink sink = sink(block.getKey(), new Settings(Settings.mapOf(block.getValue())));
+            if (sinks.stream().anyMatch(other -> other.path().equals(sink.path()))) {
+                throw invalid(
+                        sink.name(),
+                        AuditKeys.PATH,
+                        "differ from the paths of other sinks",
+                        sink.path().toString());
             }
-        });
+            sinks.add(sink);
+        }
         if (sinks.isEmpty()) {
-            warnings.accept(
-                    "audit.enabled is true, but no requests are audited because there is no valid sink. Add one,"
-                            + " such as: audit { sink \"file\" { path = \"/var/log/praetor/audit.json\" } }");
+            throw new ConfigException("audit.enabled is true, but there is no sink. Add one, such as:"
+                    + " audit { sink \"file\" { path = \"/var/log/praetor/audit.json\" } }");
         }
         return new AuditConfig(List.copyOf(sinks), settings.get(AuditKeys.INCLUDE_READS));
     }

@@ -28,8 +28,6 @@ final class SourceDecoder {
     private final List<String> unknown = new ArrayList<>();
     private final List<String> advice = new ArrayList<>();
 
-    private final List<String> ignored = new ArrayList<>();
-
     SourceDecoder(KeyTable table) {
         this.table = table;
     }
@@ -39,10 +37,8 @@ final class SourceDecoder {
      *
      * @param source its name, for error messages
      * @param tree the parsed JSON or HCL; {@code null} if empty
-     * @param warnings receives the invalid settings that are ignored
      */
-    static Map<String, Object> decode(KeyTable table, String source, @Nullable Object tree, List<String> warnings)
-            throws ConfigException {
+    static Map<String, Object> decode(KeyTable table, String source, @Nullable Object tree) throws ConfigException {
         if (tree == null) {
             return new LinkedHashMap<>();
         }
@@ -71,7 +67,6 @@ final class SourceDecoder {
                     "failed to parse " + source + ": " + Errors.list(decoder.unknown),
                     String.join("\n", decoder.advice));
         }
-        decoder.ignored.forEach(warning -> warnings.add(source + ": " + warning));
         return decoded;
     }
 
@@ -162,29 +157,10 @@ final class SourceDecoder {
             case LISTS -> map(raw, path, List.of(), (item, at) -> list(item, at, "", this::string));
             case ANYTHINGS -> list(raw, path, null, (item, at) -> freeForm(item, at, FreeFormValues::map));
             case ENTRIES -> list(raw, path, null, (item, at) -> freeForm(item, at, fields -> fields));
-            case OBJECT -> path.equals("audit") ? audit(key, raw) : nested(key, raw, path);
+            case OBJECT -> nested(key, raw, path);
             case OBJECTS -> list(raw, path, null, (item, at) -> nested(key, item, at));
             case OBJECT_MAP -> objectMap(key, raw, path);
         };
-    }
-
-    /**
-     * Drops invalid audit settings with a warning. Earlier releases accepted anything in this block, so rejecting them
-     * would stop an agent that has just been upgraded.
-     */
-    private @Nullable Object audit(KeyTable.Entry key, Object raw) {
-        if (!(unwrap(raw) instanceof Map<?, ?> fields)) {
-            return notMap(key.name(), unwrap(raw));
-        }
-        SourceDecoder block = new SourceDecoder(table);
-        Map<String, Object> decoded = block.object(fields, key.section(), key.name());
-        String effect = decoded.containsKey("enabled")
-                ? "; the setting is ignored"
-                : "; the setting is ignored, and no requests are audited unless audit.enabled is true";
-        block.wrongTypes.forEach(error -> ignored.add(error + effect));
-        block.unknown.forEach(error -> ignored.add(error + effect));
-        ignored.addAll(block.advice);
-        return decoded;
     }
 
     /** Unwraps a single-element list where no list is expected. */

@@ -115,7 +115,7 @@ final class SourceFiles {
         } catch (HclException e) {
             throw new ConfigException("failed to parse " + name + ": " + e.text());
         }
-        Map<String, Object> decoded = SourceDecoder.decode(table, name, tree, warnings);
+        Map<String, Object> decoded = SourceDecoder.decode(table, name, tree);
         for (RepeatedKey key : repeated) {
             if (BootstrapEntryRules.isInEntry(key)) {
                 BootstrapEntryRules.requireNoLoss(name, key);

@@ -72,7 +72,7 @@ final class ValidationRules {
         MeshRules.check(settings, node, config.remote());
         MeshRules.checkVirtualIpRanges(settings);
         AgentlessConfig.validate(config, warnings::add);
-        AuditConfig.of(settings, warnings::add);
+        AuditConfig.of(settings);
         if (node.server()) {
             CleanupConfig.validate(settings);
             HeartbeatConfig.validate(settings);

@@ -1,7 +1,7 @@
 package dev.praetor.agent.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -25,7 +25,7 @@ class AuditConfigTest {
             }
             """);
         assertThat(config.warnings()).noneMatch(warning -> warning.contains("audit"));
-        assertThat(AuditConfig.of(config.settings(), _ -> {}))
+        assertThat(AuditConfig.of(config.settings()))
                 .isEqualTo(new AuditConfig(
                         List.of(new AuditConfig.Sink(
                                 "My.sink",
@@ -46,43 +46,37 @@ class AuditConfigTest {
                 "mode | \"0680\"", "rotate_duration | \"daily\"", "rotate_duration | \"-1h\"", "rotate_bytes | -1",
                         "rotate_max_files | -1"
             })
-    void skipsAnInvalidSinkWithAWarning(String key, String value) throws ConfigException {
-        RuntimeConfig config = ConfigFixture.dev(
-                "audit { enabled = true, sink \"a\" { path = \"a\" } sink \"b\" { path = \"b\" } }",
-                "audit { sink \"a\" { " + key + " = " + value + " } }");
-        assertThat(warnings(config))
-                .singleElement(STRING)
-                .contains("audit.sink[\"a\"]." + key + " must", value, "no requests are audited to this sink");
-        assertThat(sinks(config)).containsExactly("b");
+    void rejectsAnInvalidSink(String key, String value) {
+        assertThatThrownBy(() -> ConfigFixture.dev(
+                        "audit { enabled = true, sink \"a\" { path = \"a\" } sink \"b\" { path = \"b\" } }",
+                        "audit { sink \"a\" { " + key + " = " + value + " } }"))
+                .hasMessageContainingAll("audit.sink[\"a\"]." + key + " must", value);
     }
 
     @Test
     void needsASinkWithItsOwnPathOnlyWhenEnabled() throws ConfigException {
-        assertThat(warnings(ConfigFixture.dev("audit { enabled = true }")))
-                .singleElement(STRING)
-                .contains("no requests are audited because there is no valid sink");
+        assertThatThrownBy(() -> ConfigFixture.dev("audit { enabled = true }"))
+                .hasMessageContaining("there is no sink");
+
         String twice = "audit { sink \"a\" { path = \"/x\" } sink \"b\" { path = \"/./x\" } }";
-        RuntimeConfig enabled = ConfigFixture.dev(twice, "audit { enabled = true }");
-        assertThat(warnings(enabled)).singleElement(STRING).contains("other sinks");
-        assertThat(sinks(enabled)).hasSize(1);
-        assertThat(warnings(ConfigFixture.dev(twice))).isEmpty();
-        assertThat(sinks(ConfigFixture.dev(twice))).isEmpty();
+        assertThatThrownBy(() -> ConfigFixture.dev(twice, "audit { enabled = true }"))
+                .hasMessageContaining("other sinks");
+        assertThat(AuditConfig.of(ConfigFixture.dev(twice).settings()).sinks()).isEmpty();
     }
 
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             value = {
-                "enabled = false, colour = 1 | invalid config key audit.colour; the setting is ignored",
+                "enabled = false, colour = 1 | invalid config key audit.colour",
+                "enabled = true, rpc_enabled = true | audit.rpc_enabled is not supported",
                 "sink \"a\" { colour = 1 } | invalid config key audit.sink[a].colour",
-                "enabled = \"yes\" | value: 'yes'; the setting is ignored, and no requests are audited",
+                "enabled = \"yes\" | value: 'yes'",
                 "sink = 5 | audit.sink' expected a map",
                 "sink \"a\" { mode = 600 } | value: '600'"
             })
-    void ignoresUnknownKeysAndWrongTypesWithAWarning(String content, String warning) throws ConfigException {
-        assertThat(warnings(ConfigFixture.dev("audit { " + content + " }")))
-                .singleElement(STRING)
-                .contains(warning);
+    void rejectsWhatItCannotApply(String content, String error) {
+        assertThatThrownBy(() -> ConfigFixture.dev("audit { " + content + " }")).hasMessageContaining(error);
     }
 
     @Test
@@ -90,17 +84,5 @@ class AuditConfigTest {
         assertThat(ConfigFixture.dev("bootstrap = true, non_voting_server = true")
                         .warnings())
                 .anyMatch(warning -> warning.startsWith("'read_replica = true' has no effect"));
-    }
-
-    private static List<String> warnings(RuntimeConfig config) {
-        return config.warnings().stream()
-                .filter(warning -> warning.contains("audit"))
-                .toList();
-    }
-
-    private static List<String> sinks(RuntimeConfig config) {
-        return AuditConfig.of(config.settings(), _ -> {}).sinks().stream()
-                .map(AuditConfig.Sink::name)
-                .toList();
     }
 }

@@ -170,7 +170,7 @@ class KeyStatesTest {
     }
 
     /** Returns the values that features can see: the keys that they read, and the derived values. */
-    private List<Object> visible(RuntimeConfig config) {
+    private List<Object> visible(RuntimeConfig config) throws ConfigException {
         return List.of(
                 // The sinks' fields count only if they change the audit configuration.
                 readKeys.stream()
@@ -178,7 +178,7 @@ class KeyStatesTest {
                         .map(config::get)
                         .toList(),
                 TelemetryRules.filters(config.settings()),
-                AuditConfig.of(config.settings(), _ -> {}),
+                AuditConfig.of(config.settings()),
                 config.node(),
                 config.network(),
                 config.remote(),

@@ -3,11 +3,11 @@ package dev.praetor.agent.audit;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.agent.acl.LocalPermissions;
 import dev.praetor.agent.config.AuditConfig;
-import dev.praetor.agent.config.Settings;
 import dev.praetor.agent.http.AuditedRequest;
 import dev.praetor.agent.http.PathSecrets;
 import dev.praetor.agent.http.RequestAuditor;
 import dev.praetor.base.go.FileErrors;
+import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
@@ -28,7 +28,6 @@ import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 /**
  * Writes a start and a completion event for each API request. A request never waits: if its token has to be fetched
@@ -61,12 +60,11 @@ public final class AuditLog implements RequestAuditor, AutoCloseable {
     }
 
     /**
-     * Opens the configured sinks. Call it once, before the HTTP API listens. A sink that cannot be opened is logged and
-     * skipped, because earlier releases started with it.
+     * Opens the configured sinks. Call it once, before the HTTP API listens.
+     *
+     * @throws IOException if a sink cannot be opened
      */
-    public void open(Settings settings) {
-        // The warnings were reported when the configuration was loaded.
-        AuditConfig config = AuditConfig.of(settings, _ -> {});
+    public void open(AuditConfig config) throws IOException {
         includeReads = config.includeReads();
         for (AuditConfig.Sink sink : config.sinks()) {
             try {
@@ -75,12 +73,11 @@ public final class AuditLog implements RequestAuditor, AutoCloseable {
                         SinkWriter.start(sink.name(), output, metrics.counter("praetor.audit.dropped")::increment);
                 sinks = Stream.concat(sinks.stream(), Stream.of(writer)).toList();
             } catch (IOException e) {
-                LoggerFactory.getLogger("agent.audit")
-                        .atError()
-                        .addKeyValue("sink", sink.name())
-                        .addKeyValue("path", sink.path().toString())
-                        .addKeyValue("error", FileErrors.reason(e))
-                        .log("Failed to open audit sink; no requests are audited to it until the agent restarts");
+                throw new IOException(
+                        "cannot open the audit sink " + GoQuote.quote(sink.name()) + " at " + sink.path() + ": "
+                                + FileErrors.reason(e)
+                                + ". Correct its path or permissions, or set audit.enabled = false",
+                        e);
             }
         }
     }
@@ -145,11 +142,13 @@ public final class AuditLog implements RequestAuditor, AutoCloseable {
         if (!(outcome instanceof Outcome.Success<Permissions>(Permissions granted))) {
             return unidentified("");
         }
-        return granted.token() == null ? new TokenSummary(granted.accessorId(), "", null, null) : granted.token();
+        return granted.token() == null
+                ? new TokenSummary(granted.accessorId(), "", null, null, false)
+                : granted.token();
     }
 
     private static TokenSummary unidentified(String reason) {
-        return new TokenSummary("", reason, null, null);
+        return new TokenSummary("", reason, null, null, false);
     }
 
     /** Writes the queued events and closes the sinks. Blocks for a few seconds at most per sink. */

@@ -117,8 +117,8 @@ public record Change(Map<String, @Nullable Object> fields) {
     void printDiff(PrintStream out) {
         if (isTrial()) {
             printTrial(out);
-        } else if (isKey() && isErased()) {
-            out.println("    (values erased)");
+        } else if ((isKey() || text("Kind").equals("config")) && isErased()) {
+            out.println("    (values erased, or older than the token's permissions)");
         } else {
             printDiff("Before", "After", true, out);
         }

@@ -158,7 +158,7 @@ class HistoryCommandsTest {
 
         assertThat(run("history erase -name=leak -yes").code()).isZero();
         assertThat(run("history -name=leak -detailed").out())
-                .contains("(values erased)")
+                .contains("(values erased, or older than the token's permissions)")
                 .doesNotContain("hunter2");
         assertThat(run("rollback -name=leak -to=" + leaked).error()).contains("410");
     }

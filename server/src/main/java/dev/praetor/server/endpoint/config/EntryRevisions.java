@@ -1,6 +1,7 @@
 package dev.praetor.server.endpoint.config;
 
 import dev.praetor.model.acl.rule.Access;
+import dev.praetor.model.acl.rule.Authorizer;
 import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.config.ConfigEntryRequest;
 import dev.praetor.model.config.EntryKind;
@@ -24,6 +25,12 @@ public final class EntryRevisions {
     public static void requireWrite(Permissions permissions, EntryKind kind, String name) {
         Resource resource = EntryPermissions.writeResource(kind);
         permissions.require(resource, Access.WRITE, resource == Resource.MESH ? "" : name);
+    }
+
+    /** Returns whether {@link #requireWrite} would succeed. */
+    public static boolean mayWrite(Authorizer authorizer, EntryKind kind, String name) {
+        Resource resource = EntryPermissions.writeResource(kind);
+        return authorizer.allows(resource, Access.WRITE, resource == Resource.MESH ? "" : name);
     }
 
     /**

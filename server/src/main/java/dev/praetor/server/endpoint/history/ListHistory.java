@@ -154,10 +154,14 @@ record ListHistory(JournalReads reads, ServerContext context) implements Service
             view.requireNotEvicted(selection, since, access::isKeyVisible);
         }
         view.requireRecords(since, complete);
+        PastValues values = new PastValues(view, permissions);
         return new IndexedHistory(
                 request.count()
                         ? List.of()
-                        : page.records().stream().map(access::redact).toList(),
+                        : page.records().stream()
+                                .map(access::redact)
+                                .map(record -> values.redact(record, request.diff() ? since : record.index() - 1))
+                                .toList(),
                 after == null ? "" : after.cursor(),
                 !access.covers(selection),
                 count,

@@ -18,7 +18,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which history records a token sees. A record is visible if the token may read its object now.
+ * Decides which history records a token sees. A record is visible if the token may read its object now, but
+ * {@link PastValues} may hide its versions.
  *
  * @param keyAccess the access that a key's records require
  * @param listAccess the access to a key that reveals its name

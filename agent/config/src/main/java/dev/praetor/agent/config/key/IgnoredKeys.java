@@ -33,6 +33,7 @@ public final class IgnoredKeys {
     public static final Key<Duration> VERIFICATION_INTERVAL;
     public static final Key<String> SEGMENT;
     public static final Key<List<Map<String, Object>>> SEGMENTS;
+    public static final Key<Boolean> AUDIT_RPC;
 
     static {
         ENTERPRISE.text("partition", "");
@@ -42,7 +43,6 @@ public final class IgnoredKeys {
         ENTERPRISE.reloadable().flag("dns_config.prefer_namespace", false);
         ENTERPRISE.flag("acl.msp_disable_bootstrap", false);
         ENTERPRISE.reloadable().objects("acl.tokens.managed_service_provider", Kind.ANYTHINGS);
-        ENTERPRISE.flag("audit.rpc_enabled", false);
         ENTERPRISE.reloadable().object("global_registry", Kind.ANY);
         ENTERPRISE.text("license_path", "");
         ENTERPRISE.flag("reporting.license.enabled", false, "Reporting.License.Enabled");
@@ -132,6 +132,7 @@ public final class IgnoredKeys {
         INTERNAL.text("version_metadata", "");
         INTERNAL.text("version_prerelease", "");
 
+        AUDIT_RPC = REJECTED.flag("audit.rpc_enabled", false);
         SEGMENT = REJECTED.text("segment", "");
         SEGMENTS = REJECTED.objects("segments", Kind.OBJECTS);
         REJECTED.text("segments[].advertise", "");

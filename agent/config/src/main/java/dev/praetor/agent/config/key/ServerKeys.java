@@ -150,7 +150,7 @@ public final class ServerKeys {
     public static final Key<List<String>> HISTORY_EXCLUDE_PREFIXES = RELOADABLE
             .strings(HistorySettings.EXCLUDE_PREFIXES, HISTORY.excludePrefixes())
             .scope(Scope.CLUSTER)
-            .doc("KV prefixes to exclude from the journal. Replaces the default list.");
+            .doc("KV prefixes to exclude from the journal, besides the default ones. `!vault/` records that one.");
     public static final Key<Map<String, Object>> SNAPSHOT_AGENT = RELOADABLE
             .object("snapshot_agent", Kind.ANY)
             .secret()
