@@ -22,6 +22,7 @@ import dev.praetor.migration.standby.Replies;
 import dev.praetor.migration.standby.Standby;
 import dev.praetor.model.migration.ConsulServerLog;
 import dev.praetor.model.migration.MigrationRecord;
+import dev.praetor.model.migration.MigrationRequest;
 import dev.praetor.model.operator.RaftStats;
 import dev.praetor.protocol.Nothing;
 import dev.praetor.protocol.Router;
@@ -68,6 +69,7 @@ final class ClusterEffects implements Effects {
     private final Lock copying = new ReentrantLock();
 
     private volatile String token = "";
+    private volatile boolean settingsChecked;
 
     /** Whether requests are held, so that nothing may be written to Consul. */
     private volatile boolean paused;
@@ -115,9 +117,10 @@ final class ClusterEffects implements Effects {
         return membership.names();
     }
 
-    /** Sets the operator's token for reading from Consul. Recovery and the way back need none. */
-    void useToken(String secret) {
-        token = secret;
+    /** Takes the operator's token for reading from Consul, and their confirmation. Recovery and the way back need neither. */
+    void actFor(MigrationRequest request) {
+        token = request.writeRequest().token();
+        settingsChecked = request.settingsChecked();
     }
 
     /** Forgets the token, and undoes the operation's temporary changes in the background. Idempotent. */
@@ -134,7 +137,7 @@ final class ClusterEffects implements Effects {
 
     @Override
     public List<ConsulServerLog> preflight() throws IOException {
-        List<ConsulServerLog> voters = membership.check(token);
+        List<ConsulServerLog> voters = membership.check(token, settingsChecked);
         peers.check(token);
         return voters;
     }

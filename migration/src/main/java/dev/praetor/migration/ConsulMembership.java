@@ -79,7 +79,7 @@ final class ConsulMembership {
     }
 
     /** Runs the preflight and returns the voters. Blocks. */
-    List<ConsulServerLog> check(String token) throws IOException {
+    List<ConsulServerLog> check(String token, boolean settingsChecked) throws IOException {
         List<ServerMember> servers = alive();
         if (servers.isEmpty()) {
             throw new IOException("no Consul server is alive in the LAN pool; join Consul's datacenter first");
@@ -92,7 +92,7 @@ final class ConsulMembership {
                         + context.settings().nodeName() + " as a Raft peer yet; try again");
             }
         }
-        checkSettingsAndCatalog(servers, token);
+        checkSettingsAndCatalog(servers, token, settingsChecked);
         // Standbys that began with 0.8.0 lack the rules for the indexes of keys, on which Consul's clients rely.
         try {
             Replies.await(context.versionGate().raise());
@@ -132,10 +132,11 @@ final class ConsulMembership {
                 leader.equals(address.hostAndPort()));
     }
 
-    private void checkSettingsAndCatalog(List<ServerMember> servers, String token) throws IOException {
+    private void checkSettingsAndCatalog(List<ServerMember> servers, String token, boolean settingsChecked)
+            throws IOException {
         checkedVault = 0;
         List<Finding> findings = new ArrayList<>();
-        findings.add(new SettingsPreflight(context, consul, settings).check(servers, token));
+        findings.add(new SettingsPreflight(context, consul, settings).check(servers, token, settingsChecked));
         Optional<String> refusal = Preflight.refusal(findings);
         if (refusal.isPresent()) {
             throw new IOException(refusal.get());

@@ -112,9 +112,7 @@ public final class Coordinator implements ServerModule, MigrationControl {
 
     private Reply<MigrationStatus> submit(MigrationRequest request, boolean back) {
         long maxPauseMs = request.maxPauseMs() == 0 ? MigrationRequest.DEFAULT_MAX_PAUSE_MS : request.maxPauseMs();
-        return driver().submit(
-                        new MoveRequest(back, maxPauseMs, request.dryRun(), request.force()),
-                        request.writeRequest().token());
+        return driver().submit(new MoveRequest(back, maxPauseMs, request.dryRun(), request.force()), request);
     }
 
     private MigrationDriver driver() {

@@ -13,6 +13,7 @@ import dev.praetor.migration.plan.MoveRequest;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.migration.ConsulServerStatus;
 import dev.praetor.model.migration.MigrationRecord;
+import dev.praetor.model.migration.MigrationRequest;
 import dev.praetor.model.migration.MigrationStatus;
 import dev.praetor.model.migration.MigrationStatusBuilder;
 import dev.praetor.model.migration.ResolveOptions;
@@ -89,12 +90,12 @@ final class MigrationDriver {
     }
 
     /** Starts or joins an operation, which continues if the reply is canceled. */
-    synchronized Reply<MigrationStatus> submit(MoveRequest move, String token) {
+    synchronized Reply<MigrationStatus> submit(MoveRequest move, MigrationRequest request) {
         if (closed) {
             throw new NotLeaderException("node is not the leader");
         }
         if (!migration.isBusy()) {
-            effects.useToken(token);
+            effects.actFor(request);
         }
         if (!migration.submit(move, now())) {
             throw conflict(

@@ -98,7 +98,8 @@ public record MigrationPause(int megabytes) {
         FutureTask<Long> longestGap = new FutureTask<>(() -> write(agent, "bench/" + direction + "/", finished));
         Thread.ofVirtual().start(longestGap);
         try (SimpleClient client = new SimpleClient(server, TIMEOUT)) {
-            String status = client.call(Requests.put(API + "/" + direction, "{\"MaxPause\": \"2m\"}"))
+            String status = client.call(
+                            Requests.put(API + "/" + direction, "{\"MaxPause\": \"2m\", \"SettingsChecked\": true}"))
                     .body();
             if (status.contains("deadline reached")) {
                 // A follower stops waiting for the leader after a minute, but the migration continues.

@@ -97,12 +97,12 @@ final class SlowLinksFaultTest {
                 CounterWorkload counter = new CounterWorkload(consul, COUNTER_PAUSE);
                 Senders senders = new Senders(consul)) {
             awaitHealthy(consul, agent);
-            migrate(consul, first, "{\"DryRun\": true}");
+            migrate(consul, first, "{\"DryRun\": true, \"SettingsChecked\": true}");
             counter.startClient(agent);
             new EverydayWorkload(senders).startClients(agent);
             assertNoFailure("before the takeover", senders);
 
-            assertThat(failuresDuring(() -> migrate(consul, first, "{}"), senders))
+            assertThat(failuresDuring(() -> migrate(consul, first, "{\"SettingsChecked\": true}"), senders))
                     .as("during the takeover")
                     .allMatch(SlowLinksFaultTest::isUncommittedWrite);
             Operator operator = new Operator(consul);

@@ -53,7 +53,7 @@ final class DoctorWithConsulTest {
 
             consul.put("/v1/agent/service/register", "{\"Name\": \"nomad\"}");
             Fix standby = doctor.finds(Problem.STANDBY, "migrate run");
-            standby.run("-max-pause=30s");
+            standby.run("-max-pause=30s", "-settings-checked");
             standby.clears();
 
             Fix inUse = doctor.finds(Problem.CONSUL_SERVERS_IN_USE, "move its services");

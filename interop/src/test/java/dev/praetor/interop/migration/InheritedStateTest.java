@@ -103,7 +103,7 @@ class InheritedStateTest {
                             .output())
                     .contains("Praetor can use every stored object");
 
-            praetor.run("migrate", "run", "-max-pause=30s").assertSuccess();
+            praetor.run("migrate", "run", "-max-pause=30s", "-settings-checked").assertSuccess();
 
             Set<String> after = read(praetor);
             List<String> differences = Stream.concat(

@@ -258,7 +258,7 @@ final class MigratingDatacenter implements AutoCloseable {
     private ExternalProgram.Result tryToMigrate(String direction) {
         // Only detects a hang. The command changes the servers one by one, and ten of them can share two cores.
         Duration timeout = Duration.ofMinutes(5);
-        return leaderOf(praetorServers).run(timeout, "migrate", direction, "-max-pause=30s");
+        return leaderOf(praetorServers).run(timeout, "migrate", direction, "-max-pause=30s", "-settings-checked");
     }
 
     /** Runs {@code migrate check} against an agent, asserts that it finds nothing to fix, and returns its output. */

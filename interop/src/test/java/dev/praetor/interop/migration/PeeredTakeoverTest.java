@@ -48,7 +48,8 @@ final class PeeredTakeoverTest {
             Machine standby = moved.startStandbys(1).getFirst();
 
             // With one Consul server, a dialing peer is left with only the standby's address.
-            assertThat(standby.run("migrate", "run", "-force", "-max-pause=1ms").output())
+            assertThat(standby.run("migrate", "run", "-force", "-settings-checked", "-max-pause=1ms")
+                            .output())
                     .contains("exceeded -max-pause");
             peering.verify("failed");
             moved.checkEachStage((stage, _) -> peering.verify(stage));

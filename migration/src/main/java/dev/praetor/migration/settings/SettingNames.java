@@ -10,6 +10,7 @@ final class SettingNames {
     static final String TOKEN_REPLICATION = "acl.enable_token_replication";
     static final String VERIFY_INCOMING = "tls.internal_rpc.verify_incoming";
     static final String VERIFY_OUTGOING = "tls.internal_rpc.verify_outgoing";
+    static final String VERIFY_HOSTNAME = "tls.internal_rpc.verify_server_hostname";
     static final String AUTO_ENCRYPT = "auto_encrypt.allow_tls";
     static final String AUTO_CONFIG = "auto_config.authorization.enabled";
     static final String CONNECT = "connect.enabled";

@@ -19,7 +19,7 @@ public enum SettingRule {
             SettingNames.TOKEN_REPLICATION,
             SettingNames.VERIFY_INCOMING,
             SettingNames.VERIFY_OUTGOING,
-            "tls.internal_rpc.verify_server_hostname",
+            SettingNames.VERIFY_HOSTNAME,
             "encrypt_verify_incoming",
             "encrypt_verify_outgoing",
             SettingNames.AUTO_ENCRYPT,

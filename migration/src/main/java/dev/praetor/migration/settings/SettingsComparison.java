@@ -17,6 +17,27 @@ import java.util.stream.Stream;
 public final class SettingsComparison {
     public static final String ID = "settings";
 
+    /** The less protective value of each setting that keeps callers out. */
+    private static final Map<String, String> WEAK = Map.of(
+            SettingNames.INTENTION_POLICY,
+            "\"allow\"",
+            SettingNames.DEFAULT_POLICY,
+            "\"allow\"",
+            SettingNames.DOWN_POLICY,
+            "\"allow\"",
+            SettingNames.KEY_LIST_POLICY,
+            "false",
+            SettingNames.VERIFY_INCOMING,
+            "false",
+            SettingNames.VERIFY_OUTGOING,
+            "false",
+            SettingNames.VERIFY_HOSTNAME,
+            "false",
+            "encrypt_verify_incoming",
+            "false",
+            "encrypt_verify_outgoing",
+            "false");
+
     private SettingsComparison() {}
 
     /**
@@ -24,8 +45,10 @@ public final class SettingsComparison {
      *
      * @param consul the known values by server name
      * @param standbys the values by the name of a standby or its directory; not empty
+     * @param confirmed whether the operator has compared the settings that are unknown
      */
-    public static Finding of(Map<String, Map<String, String>> consul, Map<String, Map<String, String>> standbys) {
+    public static Finding of(
+            Map<String, Map<String, String>> consul, Map<String, Map<String, String>> standbys, boolean confirmed) {
         List<String> failures = new ArrayList<>();
         List<String> warnings = new ArrayList<>();
         List<String> unknown = new ArrayList<>();
@@ -49,15 +72,17 @@ public final class SettingsComparison {
                 (fails ? failures : warnings).add(setting + " is " + describe(expected) + ", but " + describe(actual));
             }
         }
-        if (unknown.contains(SettingNames.INTENTION_POLICY)
-                && serversByValue(standbys, SettingNames.INTENTION_POLICY).containsKey("\"allow\"")) {
-            String opening = "The new servers allow mesh connections that match no intention, so they open the mesh";
-            if (serversByValue(consul, SettingNames.DEFAULT_POLICY).containsKey("\"deny\"")) {
-                failures.add(opening + " that Consul's acl.default_policy closes. If Consul's default_intention_policy"
-                        + " is allow too, let the standbys reach its HTTP API to confirm that");
-            } else {
-                warnings.add(opening + " if Consul's default_intention_policy or acl.default_policy closes it");
-            }
+        List<String> weak = unknown.stream()
+                .filter(setting -> serversByValue(standbys, setting).containsKey(WEAK.getOrDefault(setting, "")))
+                .map(setting -> setting + " = " + WEAK.get(setting))
+                .toList();
+        if (failures.isEmpty() && !weak.isEmpty() && !confirmed) {
+            return Finding.fail(
+                    ID,
+                    "The new servers may admit callers that Consul denies, because Consul's values of these settings"
+                            + " cannot be read from here: " + String.join(", ", weak),
+                    "Run this on a Consul server, with the new servers' configuration: praetor migrate check"
+                            + " -config-dir=DIR. When it passes, run: praetor migrate run -settings-checked");
         }
         return finding(failures, warnings, unknown, Names.join(List.copyOf(consul.keySet())));
     }

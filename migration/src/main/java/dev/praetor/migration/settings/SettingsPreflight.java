@@ -28,8 +28,12 @@ public record SettingsPreflight(ServerContext context, ConsulServers consul, Set
     /** How often a standby is polled while it applies a copy. */
     private static final int MAX_POLLS = 300;
 
-    /** Returns the result. Throws if a standby does not report its settings. */
-    public Finding check(List<ServerMember> consulServers, String token) throws IOException {
+    /**
+     * Returns the result. Throws if a standby does not report its settings.
+     *
+     * @param confirmed whether the operator has compared the settings that cannot be read
+     */
+    public Finding check(List<ServerMember> consulServers, String token, boolean confirmed) throws IOException {
         Map<String, Map<String, String>> standbys = standbys(token);
         Map<String, Map<String, String>> theirs = new HashMap<>();
         for (ServerMember server : consulServers) {
@@ -38,7 +42,7 @@ public record SettingsPreflight(ServerContext context, ConsulServers consul, Set
             values.putAll(new SettingsProbe(consul, server, sources).all(token));
             theirs.put(server.name(), values);
         }
-        return SettingsComparison.of(theirs, standbys);
+        return SettingsComparison.of(theirs, standbys, confirmed);
     }
 
     /**

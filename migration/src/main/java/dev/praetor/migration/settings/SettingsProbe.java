@@ -98,6 +98,11 @@ final class SettingsProbe {
         QueryOptions options =
                 new QueryOptionsBuilder().token(token).allowStale(true).build();
         put("datacenter", server.datacenter());
+        if (!server.tls()) {
+            // Both need a CA, and a server with a CA advertises TLS.
+            put(SettingNames.VERIFY_OUTGOING, false);
+            put(SettingNames.VERIFY_HOSTNAME, false);
+        }
         attempt(() -> put(
                 SettingNames.CONNECT,
                 !failsWith(ErrorCode.MESH_DISABLED, ConnectCaMethods.ROOTS, in(server.datacenter(), options))));

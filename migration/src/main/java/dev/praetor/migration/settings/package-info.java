@@ -21,7 +21,8 @@
  *   <li>{@link SettingsGuard} runs on every standby, without a token. <b>A standby relays only to a Consul server
  *       whose settings it has read, and only while its own are not weaker.</b>
  *   <li>{@link SettingsPreflight} runs on the leader before a takeover, with the operator's token. It compares every
- *       standby with every Consul server, and reports the important settings that stay unknown. After a copy, it
+ *       standby with every Consul server, and reports the important settings that stay unknown. If one of those
+ *       protects the cluster and the standby has the weaker value, it refuses until the operator confirms the comparison. After a copy, it
  *       also asks each standby whether it has the files of a Vault CA.
  *   <li>{@code migrate check -config-dir} compares files with the {@code /v1/agent/self} of the server that it calls.
  * </ul>

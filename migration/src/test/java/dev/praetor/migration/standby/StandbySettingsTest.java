@@ -229,7 +229,7 @@ final class StandbySettingsTest {
         "allow" | "deny"  | fail | default_intention_policy is "allow" on server-9
         "deny"  | "allow" | fail | default_intention_policy is "deny" on server-9
                 | "deny"  | warn | unknown: default_intention_policy
-                | "allow" | fail | they open the mesh that Consul
+                | "allow" | fail | may admit callers that Consul denies
         """)
     void thePreflightTakesTheIntentionPolicyOnlyFromAReport(
             @Nullable String consul, String own, String level, String message) throws IOException {
@@ -287,6 +287,6 @@ final class StandbySettingsTest {
 
     private Finding preflight() throws IOException {
         ConsulServers consul = clusters.standby(1).consul();
-        return new SettingsPreflight(clusters.context(1), consul, agent).check(consul.members(), ROOT);
+        return new SettingsPreflight(clusters.context(1), consul, agent).check(consul.members(), ROOT, false);
     }
 }

@@ -2,6 +2,7 @@ package dev.praetor.model.migration;
 
 import dev.praetor.model.wire.DurationString;
 import dev.praetor.model.wire.GoStruct;
+import dev.praetor.model.wire.OmitEmpty;
 import java.time.Duration;
 
 /**
@@ -10,4 +11,8 @@ import java.time.Duration;
  * @param maxPause zero selects the default
  */
 @GoStruct("MigrationOptions")
-public record MigrationOptions(@DurationString Duration maxPause, boolean dryRun, boolean force) {}
+public record MigrationOptions(
+        @DurationString Duration maxPause,
+        boolean dryRun,
+        boolean force,
+        @OmitEmpty boolean settingsChecked) {}

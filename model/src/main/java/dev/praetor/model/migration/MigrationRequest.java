@@ -11,6 +11,7 @@ import dev.praetor.model.wire.Inline;
  * @param maxPauseMs the longest acceptable write pause; 0 selects the default
  * @param dryRun whether to stop after the rehearsal
  * @param force whether to continue although the rehearsal was too slow
+ * @param settingsChecked whether the operator has compared the settings that the standbys cannot read
  * @param keep the side that {@code migrate resolve} puts in charge, or empty
  */
 @GoStruct("MigrationRequest")
@@ -19,6 +20,7 @@ public record MigrationRequest(
         long maxPauseMs,
         boolean dryRun,
         boolean force,
+        boolean settingsChecked,
         String keep,
         @Inline WriteRequest writeRequest)
         implements AddressedWrite {
@@ -27,6 +29,6 @@ public record MigrationRequest(
 
     /** Returns a request for {@code MigrationBack}. A leader that does not know the field only rehearses. */
     public static MigrationRequest resolve(String datacenter, String keep, WriteRequest writeRequest) {
-        return new MigrationRequest(datacenter, 0, true, false, keep, writeRequest);
+        return new MigrationRequest(datacenter, 0, true, false, false, keep, writeRequest);
     }
 }

@@ -103,7 +103,8 @@ record HttpPreflight(ConsulClient agent, Terminal terminal) {
             }
             return SettingsComparison.of(
                     Map.of(name, ReportedSettings.parse(description.get("DebugConfig"))),
-                    Map.of("the new servers (" + directory + ")", ReportedSettings.of(config)));
+                    Map.of("the new servers (" + directory + ")", ReportedSettings.of(config)),
+                    false);
         });
     }
 

@@ -52,6 +52,8 @@ public final class MigrateCommand implements Command {
     private final Setting<Boolean> dryRun = flags.bool("dry-run", "Stops after the rehearsal, without pausing writes.");
     private final Setting<Boolean> force = flags.bool(
             "force", "Continues even if the rehearsal needs over two thirds of -max-pause. Skips no other check.");
+    private final Setting<Boolean> settingsChecked = flags.bool(
+            "settings-checked", "Confirms that \"migrate check -config-dir\" has passed on a Consul server.");
     private final ScopedRequests requests = ScopedRequests.forAgent(flags);
 
     public MigrateCommand(Direction direction) {
@@ -90,8 +92,9 @@ public final class MigrateCommand implements Command {
     private MigrationStatus migrate(MigrationClient servers, MigrationProgress progress) throws ClientException {
         AgentResponse response;
         try {
-            response =
-                    servers.send(direction.operation, new MigrationOptions(maxPause.get(), dryRun.get(), force.get()));
+            response = servers.send(
+                    direction.operation,
+                    new MigrationOptions(maxPause.get(), dryRun.get(), force.get(), settingsChecked.get()));
         } catch (ClientException e) {
             return withVoterWarnings(servers, findOutcome(String.valueOf(e.getMessage()), progress));
         }
@@ -111,7 +114,7 @@ public final class MigrateCommand implements Command {
         }
         try {
             AgentResponse repeated =
-                    servers.send(direction.operation, new MigrationOptions(maxPause.get(), true, false));
+                    servers.send(direction.operation, new MigrationOptions(maxPause.get(), true, false, false));
             return status.withWarnings(
                     Lists.orEmpty(MigrationClient.decode(repeated).warnings()));
         } catch (ClientException e) {

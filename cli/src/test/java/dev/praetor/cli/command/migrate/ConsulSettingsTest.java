@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks the rules against the declared settings, and against the settings that real Consul servers reported. */
 final class ConsulSettingsTest {
@@ -76,7 +77,7 @@ final class ConsulSettingsTest {
 
         assertThat(standby).containsKeys(names.toArray(String[]::new));
         assertThat(names).allSatisfy(name -> assertThat(consul).containsEntry(name, standby.get(name)));
-        assertThat(SettingsComparison.of(Map.of("c1", consul), Map.of("p1", standby)))
+        assertThat(SettingsComparison.of(Map.of("c1", consul), Map.of("p1", standby), false))
                 .isEqualTo(Finding.ok("settings", "The settings match those of c1"));
     }
 
@@ -100,11 +101,31 @@ final class ConsulSettingsTest {
         performance { raft_multiplier = 1 }                  | ok   | match
         """)
     void judgesADifferenceOnOneStandby(String change, String level, String message) throws Exception {
-        Finding finding =
-                SettingsComparison.of(Map.of("c1", consul("1.21")), Map.of("p1", standby(""), "p2", standby(change)));
+        Finding finding = SettingsComparison.of(
+                Map.of("c1", consul("1.21")), Map.of("p1", standby(""), "p2", standby(change)), false);
 
         assertThat(finding.level()).isEqualTo(level);
         assertThat(finding.message()).contains(message).doesNotContain("p1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"default_intention_policy", "encrypt_verify_incoming", "tls.internal_rpc.verify_server_hostname"
+            })
+    void anUnknownProtectiveSettingNeedsAConfirmationIfTheStandbyIsWeaker(String setting) throws Exception {
+        Map<String, String> consul = consul("1.21");
+        consul.remove(setting);
+        Map<String, String> weak = new HashMap<>(standby(""));
+        weak.put(setting, setting.endsWith("policy") ? "\"allow\"" : "false");
+
+        Finding refused = SettingsComparison.of(Map.of("c1", consul), Map.of("p1", weak), false);
+
+        assertThat(refused.level()).isEqualTo("fail");
+        assertThat(refused.message()).contains(setting);
+        assertThat(refused.fix()).contains("migrate check -config-dir", "-settings-checked");
+        assertThat(SettingsComparison.of(Map.of("c1", consul), Map.of("p1", weak), true)
+                        .level())
+                .isEqualTo("warn");
     }
 
     @Test
@@ -112,9 +133,9 @@ final class ConsulSettingsTest {
         Map<String, String> consul = consul("1.21");
         consul.remove("domain");
 
-        Finding alone = SettingsComparison.of(Map.of("c1", consul), Map.of("p1", standby("")));
+        Finding alone = SettingsComparison.of(Map.of("c1", consul), Map.of("p1", standby("")), false);
         Finding split = SettingsComparison.of(
-                Map.of("c1", consul), Map.of("p1", standby(""), "p2", standby("domain = \"consul\"")));
+                Map.of("c1", consul), Map.of("p1", standby(""), "p2", standby("domain = \"consul\"")), false);
 
         assertThat(alone.level()).isEqualTo("warn");
         assertThat(alone.message()).isEqualTo("Not compared, because Consul's values are unknown: domain");
@@ -142,7 +163,7 @@ final class ConsulSettingsTest {
                 "DefaultIntentionPolicy",
                 policy)));
 
-        assertThat(SettingsComparison.of(Map.of("c1", consul), Map.of("p1", standby))
+        assertThat(SettingsComparison.of(Map.of("c1", consul), Map.of("p1", standby), false)
                         .message())
                 .contains(message);
     }

@@ -31,9 +31,11 @@ final class MigrateCommandsTest {
 
     @Test
     void runReportsThePauseAndTheServersToRetire() {
-        CommandResult result = agent.respond(RUN, status("active")).run("migrate", "run", "-max-pause=9s", "-force");
+        CommandResult result = agent.respond(RUN, status("active"))
+                .run("migrate", "run", "-max-pause=9s", "-force", "-settings-checked");
 
-        assertThat(agent.lastRequest()).isEqualTo(RUN + " {\"MaxPause\":\"9s\",\"DryRun\":false,\"Force\":true}");
+        assertThat(agent.lastRequest())
+                .isEqualTo(RUN + " {\"MaxPause\":\"9s\",\"DryRun\":false,\"Force\":true,\"SettingsChecked\":true}");
         assertThat(result.code()).isZero();
         assertThat(result.out()).contains("Praetor is now in charge", "850 ms", "c1", "consul leave");
     }

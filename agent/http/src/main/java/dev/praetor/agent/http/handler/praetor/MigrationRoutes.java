@@ -78,6 +78,7 @@ record MigrationRoutes(PraetorCalls calls) {
                 pause.toMillis(),
                 options.dryRun(),
                 options.force(),
+                options.settingsChecked(),
                 "",
                 new WriteRequest(calls.common().token(request)));
         return respond(calls.call(method, call, request));
