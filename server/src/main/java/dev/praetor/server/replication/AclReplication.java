@@ -17,8 +17,8 @@ public final class AclReplication {
     private AclReplication() {}
 
     /** Returns the replication tasks, all running on the executor in {@code tools}. */
-    static List<LeaderTask> tasks(ReplicationTools tools, AclReplicationTracker status) {
-        return factories(tools, status).values().stream()
+    static List<LeaderTask> tasks(ReplicationTools tools, AclReplicationTracker status, boolean allowByDefault) {
+        return factories(tools, status, allowByDefault).values().stream()
                 .map(factory -> factory.apply(tools.executor()))
                 .toList();
     }
@@ -27,26 +27,29 @@ public final class AclReplication {
      * Returns factories for the tasks by name, each taking the executor to run on. Empty in the primary datacenter.
      */
     public static Map<String, Function<Executor, LeaderTask>> factories(
-            ReplicationTools tools, AclReplicationTracker status) {
+            ReplicationTools tools, AclReplicationTracker status, boolean allowByDefault) {
         PrimarySettings settings = tools.settings();
         Map<String, Function<Executor, LeaderTask>> tasks = new LinkedHashMap<>();
         if (settings.isPrimary()) {
             return tasks;
         }
+        MissingLinks links = new MissingLinks(settings, allowByDefault);
         tasks.put("acl_replication_status", _ -> status);
         tasks.put(
                 "acl_policy_replication",
                 executor -> replicator(
-                        new ReplicatedPolicies(settings.name()), tools.withExecutor(executor), status.ofPolicies()));
+                        new ReplicatedPolicies(settings.name(), links),
+                        tools.withExecutor(executor),
+                        status.ofPolicies()));
         tasks.put(
                 "acl_role_replication",
                 executor -> replicator(
-                        new ReplicatedRoles(settings.name()), tools.withExecutor(executor), status.ofRoles()));
+                        new ReplicatedRoles(settings.name(), links), tools.withExecutor(executor), status.ofRoles()));
         if (settings.replicatesTokens()) {
             tasks.put(
                     "acl_token_replication",
                     executor -> replicator(
-                            new ReplicatedTokens(settings.name(), status::hasPoliciesAndRoles),
+                            new ReplicatedTokens(settings.name(), links, status::hasPoliciesAndRoles),
                             tools.withExecutor(executor),
                             status.ofTokens()));
         }

@@ -7,6 +7,7 @@ import dev.praetor.server.failing.Subject;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.Command;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,6 +64,12 @@ public interface ReplicatedKind<S, R> {
     /** Returns why an object must wait for one of another kind, or an empty string. */
     default String obstacle(StateSnapshot state, R written) {
         return "";
+    }
+
+    /** Returns those of the deleted objects whose deletion must wait for a change of another kind. */
+    default Reply<Set<String>> stillNeeded(
+            Primary primary, StateSnapshot state, Set<String> removed, QueryOptions options) {
+        return Reply.of(Set.of());
     }
 
     /**

@@ -17,6 +17,7 @@ import dev.praetor.state.acl.AclTables;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.modules.MessageType;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -24,7 +25,8 @@ import java.util.stream.Stream;
  *
  * @param datacenter the primary datacenter
  */
-record ReplicatedPolicies(String datacenter) implements ReplicatedKind<ACLPolicyListStub, ACLPolicy> {
+record ReplicatedPolicies(String datacenter, MissingLinks links)
+        implements ReplicatedKind<ACLPolicyListStub, ACLPolicy> {
 
     @Override
     public String name() {
@@ -73,6 +75,12 @@ record ReplicatedPolicies(String datacenter) implements ReplicatedKind<ACLPolicy
     public List<String> nameConflicts(StateSnapshot state, List<ACLPolicy> written) {
         return AclRows.nameConflicts(
                 state, AclTables.POLICIES, AclTables.POLICIES_BY_NAME, written, ACLPolicy::name, ACLPolicy::id);
+    }
+
+    @Override
+    public Reply<Set<String>> stillNeeded(
+            Primary primary, StateSnapshot state, Set<String> removed, QueryOptions options) {
+        return links.stillNeeded(primary, state, removed, options);
     }
 
     @Override

@@ -16,6 +16,7 @@ import dev.praetor.state.acl.AclTables;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.modules.MessageType;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
  *
  * @param datacenter the primary datacenter
  */
-record ReplicatedRoles(String datacenter) implements ReplicatedKind<ACLRole, ACLRole> {
+record ReplicatedRoles(String datacenter, MissingLinks links) implements ReplicatedKind<ACLRole, ACLRole> {
 
     @Override
     public String name() {
@@ -74,13 +75,19 @@ record ReplicatedRoles(String datacenter) implements ReplicatedKind<ACLRole, ACL
     }
 
     @Override
+    public Reply<Set<String>> stillNeeded(
+            Primary primary, StateSnapshot state, Set<String> removed, QueryOptions options) {
+        return links.stillNeeded(primary, state, removed, options);
+    }
+
+    @Override
     public List<Command> commands(List<String> removed, List<ACLRole> written) {
         return Stream.concat(removals(removed), writes(written)).toList();
     }
 
     @Override
     public String obstacle(StateSnapshot state, ACLRole written) {
-        return MissingLinks.of(state, written);
+        return links.of(state, written);
     }
 
     private static Stream<Command> removals(List<String> keys) {

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param datacenter the primary datacenter
  * @param linksReplicated whether policies and roles have been replicated
  */
-record ReplicatedTokens(String datacenter, BooleanSupplier linksReplicated)
+record ReplicatedTokens(String datacenter, MissingLinks links, BooleanSupplier linksReplicated)
         implements ReplicatedKind<ACLTokenListStub, ACLToken> {
 
     /** The placeholder for secrets that the requesting token may not read. */
@@ -146,7 +146,7 @@ record ReplicatedTokens(String datacenter, BooleanSupplier linksReplicated)
 
     @Override
     public String obstacle(StateSnapshot state, ACLToken written) {
-        return MissingLinks.of(state, written);
+        return links.of(state, written);
     }
 
     private static Stream<Command> removals(List<String> keys) {

@@ -66,7 +66,7 @@ public final class Replication {
      */
     public void forEachLeaderTask(BiConsumer<String, Function<Executor, ? extends LeaderTask>> tasks) {
         if (acl.enabled()) {
-            AclReplication.factories(tools, status).forEach(tasks);
+            AclReplication.factories(tools, status, acl.allowByDefault()).forEach(tasks);
         }
         if (!tools.settings().isPrimary()) {
             tasks.accept(

@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * One replication round: lists all objects of a kind in the primary datacenter and writes the differences locally.
@@ -35,6 +37,8 @@ import java.util.Map;
  */
 record Round<S, R>(
         ReplicatedKind<S, R> kind, ReplicationTools tools, Failures failures, long term, String secret, Progress last) {
+
+    private static final String STILL_NEEDED = "it restricts a token or role whose change has not been replicated";
 
     /** @param postponed the keys of the failing objects that were not retried */
     record Result<R>(Progress progress, List<RoundWrites.Rejection<R>> rejected, List<String> postponed) {}
@@ -102,15 +106,23 @@ record Round<S, R>(
                 changed.add(object);
             }
         }
-        return fetch(changed).then(objects -> {
-            for (R object : objects) {
-                Entry entry = kind.fetchedEntry(object);
-                changes.add(new Change<>(entry.key(), entry.index(), object));
-            }
-            return new RoundWrites<>(kind, tools, term)
-                    .store(changes, postponed)
-                    .map(rejected -> new Result<>(including(progress, objects), rejected, postponed));
-        });
+        Set<String> removed = changes.stream().map(Change::key).collect(Collectors.toSet());
+        return tools.onExecutor(
+                        kind.stillNeeded(tools.primary(), tools.consensus().snapshot(), removed, consistent()))
+                .then(needed -> fetch(changed).then(objects -> {
+                    List<RoundWrites.Rejection<R>> waiting = needed.stream()
+                            .map(key -> new RoundWrites.Rejection<R>(Change.deletion(key), STILL_NEEDED))
+                            .toList();
+                    changes.removeIf(change -> needed.contains(change.key()));
+                    for (R object : objects) {
+                        Entry entry = kind.fetchedEntry(object);
+                        changes.add(new Change<>(entry.key(), entry.index(), object));
+                    }
+                    return new RoundWrites<>(kind, tools, term)
+                            .store(changes, postponed)
+                            .map(rejected -> new Result<>(
+                                    including(progress, objects), Lists.concat(rejected, waiting), postponed));
+                }));
     }
 
     private Progress including(Progress listed, List<R> written) {

@@ -103,7 +103,8 @@ class AclReplicationTest {
                     },
                     new ReplicationFailures(),
                     new FailingEntries(secondary.clock, () -> true)),
-            status);
+            status,
+            false);
 
     /** The index replicated by the last round for each kind, or -1 if the round failed. */
     private final Map<String, Long> metrics = new TreeMap<>();

@@ -114,7 +114,7 @@ class ConvergenceTest {
                 LeaderObserver.NONE,
                 new ReplicationFailures(),
                 new FailingEntries(secondary.clock, () -> true));
-        tasks.addAll(AclReplication.tasks(tools, new AclReplicationTracker(settings, secondary.clock)));
+        tasks.addAll(AclReplication.tasks(tools, new AclReplicationTracker(settings, secondary.clock), false));
         for (ReplicatedKind<?, ?> kind : List.of(
                 new ReplicatedConfigEntries(TestServer.DATACENTER, secondary.node.consensus()::snapshot),
                 new ReplicatedFederationStates(TestServer.DATACENTER))) {

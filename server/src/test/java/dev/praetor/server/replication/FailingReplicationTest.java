@@ -3,10 +3,13 @@ package dev.praetor.server.replication;
 import static dev.praetor.server.TestEntries.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.base.Lists;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.acl.ACLLink;
 import dev.praetor.model.acl.ACLPolicy;
+import dev.praetor.model.acl.ACLPolicyBatchSetRequest;
 import dev.praetor.model.acl.ACLPolicyBuilder;
+import dev.praetor.model.acl.ACLPolicyDeleteRequest;
 import dev.praetor.model.acl.ACLPolicySetRequest;
 import dev.praetor.model.acl.ACLRole;
 import dev.praetor.model.acl.ACLRoleBuilder;
@@ -17,6 +20,8 @@ import dev.praetor.model.acl.ACLTokenBatchSetRequest;
 import dev.praetor.model.acl.ACLTokenBuilder;
 import dev.praetor.model.acl.ACLTokenDeleteRequest;
 import dev.praetor.model.acl.ACLTokenSetRequest;
+import dev.praetor.model.acl.rule.Access;
+import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.NodeBuilder;
 import dev.praetor.model.catalog.NodeServiceBuilder;
@@ -38,6 +43,7 @@ import dev.praetor.server.RunToCompletion;
 import dev.praetor.server.TestCluster;
 import dev.praetor.server.TestFailures;
 import dev.praetor.server.TestServer;
+import dev.praetor.server.auth.StateTokenResolver;
 import dev.praetor.server.leader.LeaderObserver;
 import dev.praetor.server.leader.LeaderTask;
 import dev.praetor.server.settings.PrimarySettings;
@@ -50,12 +56,16 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A secondary datacenter that cannot store some objects, because its store is full or its log rejects them. */
 class FailingReplicationTest {
@@ -88,7 +98,7 @@ class FailingReplicationTest {
                 LeaderObserver.NONE,
                 kinds,
                 secondary.node.context().failingEntries());
-        tasks.addAll(AclReplication.tasks(tools, new AclReplicationTracker(settings, cluster.clock)));
+        tasks.addAll(AclReplication.tasks(tools, new AclReplicationTracker(settings, cluster.clock), false));
         for (ReplicatedKind<?, ?> kind : List.of(
                 new ReplicatedConfigEntries(TestServer.DATACENTER, this::state),
                 new ReplicatedFederationStates(TestServer.DATACENTER))) {
@@ -317,6 +327,42 @@ class FailingReplicationTest {
         assertThat(replica(AclTables.ROLES, role.id()))
                 .extracting(ACLRole::policies)
                 .isEqualTo(links(narrow));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aDenyPolicyAppliesUntilItsReplacementIsStored(boolean throughRole) {
+        String deny = "key_prefix \"secret/\" { policy = \"deny\" }";
+        ACLPolicy all = set(new ACLPolicyBuilder().name("all").rules("key_prefix \"\" { policy = \"read\" }"));
+        ACLPolicy old = set(new ACLPolicyBuilder().name("old").rules(deny));
+        ACLRole role = set(new ACLRoleBuilder().name("limited").policies(links(old)));
+        ACLToken token = set(new ACLTokenBuilder()
+                .policies(throughRole ? links(all) : Lists.concat(links(all), links(old)))
+                .roles(throughRole ? List.of(new ACLLink(role.id(), "")) : null));
+        advance(3);
+        cluster.rejection = command -> command.request() instanceof ACLPolicyBatchSetRequest ? REJECTED : "";
+        StateTokenResolver resolver = new StateTokenResolver(this::state, cluster.clock, "dc2", false);
+        Supplier<List<String>> readable = () -> Stream.of("public", "secret/db")
+                .filter(key -> resolver.of(token.secretId()).allows(Resource.KEY, Access.READ, key))
+                .toList();
+
+        ACLPolicy next = set(new ACLPolicyBuilder().name("next").rules(deny));
+        set(ACLRoleBuilder.from(role).policies(links(next)));
+        if (!throughRole) {
+            set(ACLTokenBuilder.from(token).policies(Lists.concat(links(all), links(next))));
+        }
+        advance(3);
+        assertThat(readable.get()).containsExactly("public");
+
+        primary.call(AclMethods.POLICY_DELETE, new ACLPolicyDeleteRequest(old.id(), "", AS_ROOT));
+        advance(3);
+        assertThat(readable.get()).containsExactly("public");
+
+        acceptAll();
+        advance(70);
+        assertRecovers();
+        assertThat(replica(AclTables.POLICIES, old.id())).isNull();
+        assertThat(readable.get()).containsExactly("public");
     }
 
     private static List<ACLLink> links(ACLPolicy policy) {

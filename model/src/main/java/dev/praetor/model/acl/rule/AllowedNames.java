@@ -3,6 +3,7 @@ package dev.praetor.model.acl.rule;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +39,12 @@ public final class AllowedNames {
     public byte @Nullable [] firstDenied(byte[] name) {
         int next = next(name);
         return next < bounds.size() ? bounds.get(next) : null;
+    }
+
+    /** Returns whether every name that is allowed here is also allowed there. */
+    boolean isWithin(AllowedNames other) {
+        return Stream.concat(bounds.stream(), other.bounds.stream())
+                .allMatch(bound -> next(bound) % 2 == 0 || other.next(bound) % 2 == 1);
     }
 
     /** Returns the index of the first bound greater than {@code name}. */

@@ -8,6 +8,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -143,6 +144,14 @@ public final class Authorizer {
      */
     public AllowedNames allowedNames(Resource resource, Access access) {
         return AllowedNames.of(tree(resource), access);
+    }
+
+    /** Returns whether another authorizer allows everything that this one does. */
+    public boolean isWithin(Authorizer other) {
+        return Stream.of(Resource.values())
+                .allMatch(resource -> Stream.of(Access.values())
+                        .allMatch(access ->
+                                allowedNames(resource, access).isWithin(other.allowedNames(resource, access))));
     }
 
     /** Returns a digest that is the same for equal authorizers, in every process. */
