@@ -6,7 +6,6 @@ import dev.praetor.agent.acl.InProcessPermissions;
 import dev.praetor.agent.acl.LocalPermissions;
 import dev.praetor.agent.acl.RecoveryToken;
 import dev.praetor.agent.config.RuntimeConfig;
-import dev.praetor.agent.config.key.AclKeys;
 import dev.praetor.agent.telemetry.AclTelemetry;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.reply.Reply;
@@ -18,7 +17,7 @@ import dev.praetor.protocol.auth.TokenResolver;
  *
  * @param observer notified of token resolutions
  */
-record AccessControl(RuntimeConfig config, AgentTokens tokens, RecoveryToken recovery, AclObserver observer) {
+record AccessControl(AccessDefaults defaults, AgentTokens tokens, RecoveryToken recovery, AclObserver observer) {
 
     /** Loads the configured tokens. */
     static AccessControl install(RuntimeConfig config, Metrics metrics, Lifecycle lifecycle) {
@@ -26,20 +25,30 @@ record AccessControl(RuntimeConfig config, AgentTokens tokens, RecoveryToken rec
         tokens.load(config.settings());
         lifecycle.onReload(changed -> tokens.load(changed.settings()));
         return new AccessControl(
-                config, tokens, new RecoveryToken(tokens, config.node().name()), new AclTelemetry(metrics));
+                new AccessDefaults(config),
+                tokens,
+                new RecoveryToken(tokens, config.node().name()),
+                new AclTelemetry(metrics));
     }
 
     /**
      * Resolves tokens on this agent. All but the recovery token are resolved by the core, as soon as it has started.
      */
     LocalPermissions permissions(DeferredComponent<Core> core) {
-        LocalPermissions permissions = token -> {
-            Permissions recoveryPermissions = recovery.permissionsOf(token);
-            return recoveryPermissions != null
-                    ? Reply.of(recoveryPermissions)
-                    : core.get().then(started -> started.permissions().of(token));
+        return new LocalPermissions() {
+            @Override
+            public Reply<Permissions> of(String token) {
+                Permissions local = isOff() ? Permissions.UNLIMITED : recovery.permissionsOf(token);
+                return local != null
+                        ? Reply.of(local)
+                        : core.get().then(started -> started.permissions().of(token));
+            }
+
+            @Override
+            public boolean isOff() {
+                return !defaults.aclsEnabled();
+            }
         };
-        return config.get(AclKeys.ENABLED) ? permissions : LocalPermissions.OFF;
     }
 
     /** Wraps the token resolver of this agent's server. */

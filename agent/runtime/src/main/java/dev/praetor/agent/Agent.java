@@ -69,7 +69,8 @@ public final class Agent implements AutoCloseable {
                         tokens,
                         local::rejected,
                         mesh.proxies(),
-                        mesh.certificates())
+                        mesh.certificates(),
+                        agent.access.defaults()::inherited)
                 .register(agent.routes, http.api(), http.guard());
         RemoteExec.register(events, agent.config, agent.router, agent.tokens::ofAgent, agent.blocking);
         DnsServer dns = DnsPort.install(agent, dnsSettings, http.cache());

@@ -27,6 +27,7 @@ import dev.praetor.agent.telemetry.CacheTelemetry;
 import dev.praetor.protocol.Router;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** The agent cache, the endpoints that forward to the servers, and the web UI. Other features build routes on its parts. */
@@ -34,8 +35,17 @@ record ApiModule(Api api, AclGuard guard, AgentCache cache, LiveSettings setting
 
     static ApiModule install(AgentContext agent, UserEvents events) {
         RuntimeConfig config = agent.config;
-        LiveSettings settings = new LiveSettings(HttpSettings.of(config, config));
-        agent.lifecycle.onReload(changed -> settings.replace(HttpSettings.of(config, changed)));
+        AccessDefaults defaults = agent.access.defaults();
+        Function<RuntimeConfig, HttpSettings> read =
+                current -> HttpSettings.of(config, current, defaults.aclsEnabled(), defaults.allowsByDefault());
+        LiveSettings settings = new LiveSettings(read.apply(config));
+        Runnable refresh = () -> {
+            synchronized (settings) {
+                settings.replace(read.apply(agent.current()));
+            }
+        };
+        agent.lifecycle.onReload(_ -> refresh.run());
+        defaults.onChange(refresh);
         AgentCache cache = installCache(agent);
         String node = config.node().name();
         Api api = new Api(agent.router, cache, settings, config.node().datacenter(), node, agent.tokens::ofRequests);

@@ -21,6 +21,7 @@ import dev.praetor.grpc.Method;
 import dev.praetor.grpc.Methods;
 import dev.praetor.grpc.registry.PublicMethods;
 import dev.praetor.protocol.Router;
+import dev.praetor.protocol.auth.RemoteSettings;
 import dev.praetor.protocol.snapshot.SnapshotService;
 import dev.praetor.rpc.Loops;
 import dev.praetor.rpc.TransportSecurity;
@@ -45,7 +46,10 @@ import dev.praetor.server.auth.remote.RemoteTokenResolver;
 import dev.praetor.server.members.GossipServers;
 import dev.praetor.server.snapshot.SnapshotClient;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -113,15 +117,28 @@ record ClientCore(
                 RateLimit.following(agent::current, RateLimit::ofRpcs),
                 agent.metrics,
                 time.clock());
-        RemoteTokenResolver tokens = new RemoteTokenResolver(
-                config.remoteAcls(),
-                new AclCalls(held.untilOutage(health, time.clock()), datacenter, datacenter, agent.blocking),
-                () -> AclLookup.EMPTY,
-                agent.access.observer(),
-                time.clock());
+        AclCalls aclCalls =
+                new AclCalls(held.untilOutage(health, time.clock()), datacenter, datacenter, agent.blocking);
+        AccessDefaults defaults = agent.access.defaults();
+        defaults.follow(gossip, aclCalls, agent.timers, agent.blocking);
+        RemoteSettings acls = config.remoteAcls();
+        Map<Boolean, RemoteTokenResolver> byPolicy = new ConcurrentHashMap<>();
+        Function<Boolean, RemoteTokenResolver> tokens = policy -> byPolicy.computeIfAbsent(
+                policy,
+                allow -> new RemoteTokenResolver(
+                        new RemoteSettings(allow, acls.downPolicy(), acls.ttls()),
+                        aclCalls,
+                        () -> AclLookup.EMPTY,
+                        agent.access.observer(),
+                        time.clock()));
         FirstServerGate gate = new FirstServerGate(
-                tokens::of, hold, () -> !gossip.servers().alive().isEmpty());
-        if (config.remote().lan().isEmpty() || tokens.allowsWhenDown()) {
+                token -> defaults.settled()
+                        .then(_ -> tokens.apply(defaults.allowsByDefault()).of(token)),
+                hold,
+                () -> !gossip.servers().alive().isEmpty());
+        if (config.remote().lan().isEmpty()
+                || tokens.apply(defaults.hasAclPolicy() && defaults.allowsByDefault())
+                        .allowsWhenDown()) {
             // An agent that is not about to join, or whose down policy allows, has no reason to wait.
             gate.open();
         }

@@ -10,8 +10,10 @@ import dev.praetor.agent.xds.AgentMesh;
 import dev.praetor.base.time.Time;
 import dev.praetor.mesh.explain.ConnectionReader;
 import dev.praetor.mesh.leaf.LeafTelemetry;
+import dev.praetor.mesh.source.DefaultPolicy;
 import dev.praetor.model.intention.IntentionDefault;
 import java.time.Instant;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,12 +39,14 @@ record MeshModule(MeshCertificates certificates, AgentMesh proxies) {
                 agent.tokens::ofRequests,
                 agent.router,
                 agent.permissions,
+                new DefaultPolicy(
+                        () -> agent.access.defaults().intentions().allow(), agent.access.defaults()::onChange),
                 certificates,
                 time,
                 agent.metrics);
         agent.lifecycle.onStop(Stop.LISTEN, proxies::stop);
 
-        IntentionDefault intentions = agent.config.intentionDefault();
+        Supplier<IntentionDefault> intentions = agent.access.defaults()::intentions;
         if (agent.config.deniesMeshWithoutAcls()) {
             log.warn("Proxies deny connections that no intention allows, because acl.default_policy is \"deny\", even"
                     + " though ACLs are disabled. Praetor 0.8 and earlier allowed them. Set default_intention_policy"
@@ -51,8 +55,13 @@ record MeshModule(MeshCertificates certificates, AgentMesh proxies) {
         AgentConnectEndpoints.register(agent.routes, http.api(), http.guard(), certificates::read, intentions);
         proxies.register(agent.routes, http.guard());
         new GrpcAddressEndpoint(agent.config, agent.tls, agent::pools).register(agent.routes, http.guard());
-        ExplainConnection.Explainer explainer = (caller, datacenter, options, source, destination, statuses) ->
-                new ConnectionReader(http.api().router(), caller, datacenter, options, intentions.allow())
+        ExplainConnection.Explainer explainer =
+                (caller, datacenter, options, source, destination, statuses) -> new ConnectionReader(
+                                http.api().router(),
+                                caller,
+                                datacenter,
+                                options,
+                                intentions.get().allow())
                         .explain(source, destination, statuses, Instant.ofEpochMilli(agent.clock.wallMillis()));
         new ExplainConnection(http.api(), proxies::statuses, explainer).register(agent.routes, http.guard());
         return new MeshModule(certificates, proxies);

@@ -133,7 +133,7 @@ class AgentEndpointsTest {
                 (_, _, _) -> {
                     throw new AssertionError("no test reads a leaf certificate");
                 },
-                new IntentionDefault(true, "no intention"));
+                () -> new IntentionDefault(true, "no intention"));
         http = new HttpServer(routes, new LiveSettings(HttpSettings.defaults()));
         base = "http://127.0.0.1:"
                 + http.bind(new InetSocketAddress("127.0.0.1", 0)).getPort() + "/v1/";

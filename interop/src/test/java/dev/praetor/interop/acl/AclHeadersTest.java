@@ -42,7 +42,7 @@ class AclHeadersTest {
     @Test
     void unknownRuleIsReportedInAHeaderAndTheLog() {
         HttpResponse<String> response = agent.put("/v1/acl/policy" + AS_ROOT, """
-            {"Name": "typo", "Rules": "keys_prefix \\"secret/\\" { policy = \\"deny\\" }"}
+            {"Name": "typo", "Rules": "keys_prefix \\"secret/\\" { policy = \\"read\\" }"}
             """);
         assertThat(response.statusCode()).isEqualTo(200);
         assertThat(response.headers().allValues("X-Praetor-Warning"))

@@ -13,13 +13,21 @@ import dev.praetor.interop.snapshot.Tar;
 import dev.praetor.interop.xds.EnvoyBinary;
 import dev.praetor.model.doctor.Finding;
 import dev.praetor.model.doctor.Problem;
+import dev.praetor.model.snapshot.SnapshotMeta;
 import dev.praetor.state.settings.SettingsTable;
+import dev.praetor.state.snapshot.archive.ArchiveReader;
+import dev.praetor.state.snapshot.archive.ArchiveWriter;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -453,6 +461,50 @@ final class SingleServerDoctorTest {
             fix.runWith(directory.resolve("dev.snap"));
             dev.configure("mesh", "default_intention_policy = \"deny\"").start();
             fix.clearsOn(dev.doctor());
+        }
+    }
+
+    @Test
+    @Cures({Problem.POLICY_RESTRICTION_IGNORED, Problem.DENIES_AS_SERVERS_DO})
+    void accessThatEarlierReleasesGrantedByMistake() throws Exception {
+        String acl = "acl { %s tokens { initial_management = \"root\", agent = \"root\" } }";
+        String deny = acl.formatted("enabled = true, default_policy = \"deny\",");
+        try (Node server = new Node(directory, "s1", "127.0.0.1").useToken("root");
+                Node client = new Node(directory, "c1", "127.0.0.1").useToken("root")) {
+            server.configure("acl", deny + "\nserver = true\nbootstrap = true").start();
+            client.configure("acl", acl.formatted("")).retryJoin(server).start();
+            Fix defaults = client.doctor()
+                    .finds(Problem.DENIES_AS_SERVERS_DO, "acl.enabled = true, acl.default_policy = \"deny\"");
+            defaults.clearsOn(client.configure("acl", deny).start().doctor());
+
+            String rules = "partition \"default\" { key \"k\" { policy = \"%s\" } }";
+            assertThat(server.doctor()
+                            .run("acl", "policy", "create", "-name=app", "-rules=" + rules.formatted("deny"))
+                            .output())
+                    .contains("a restriction would have no effect", "partition");
+            // Only a snapshot or an earlier release can store such a policy.
+            server.doctor().prepare("acl", "policy", "create", "-name=app", "-rules=" + rules.formatted("n0ne"));
+            Path snapshot = directory.resolve("policy.snap");
+            server.doctor().prepare("snapshot", "save", snapshot.toString());
+            ByteArrayOutputStream state = new ByteArrayOutputStream();
+            SnapshotMeta meta = ArchiveReader.read(
+                            new ByteArrayInputStream(Files.readAllBytes(snapshot)), in -> in.transferTo(state))
+                    .meta();
+            byte[] edited = state.toString(StandardCharsets.ISO_8859_1)
+                    .replace("n0ne", "deny")
+                    .getBytes(StandardCharsets.ISO_8859_1);
+            try (OutputStream archive = Files.newOutputStream(snapshot)) {
+                ArchiveWriter.write(meta, out -> out.write(edited), Instant.EPOCH, archive);
+            }
+            server.doctor().prepare("snapshot", "restore", snapshot.toString());
+
+            Fix policy = server.doctor().finds(Problem.POLICY_RESTRICTION_IGNORED, "praetor acl policy update");
+            assertThat(policy.message()).contains("app (unknown rule \"partition\" is ignored)");
+            Path corrected = Files.writeString(directory.resolve("rules.hcl"), "key \"k\" { policy = \"deny\" }");
+            server.doctor()
+                    .follow(policy.advice(), "acl policy update", "app", corrected)
+                    .assertSuccess();
+            policy.skip().clears();
         }
     }
 

@@ -26,10 +26,12 @@ final class DeletedValuesTest {
     @Test
     void aValueIsHiddenFromReadersWhosePermissionsAreNewer() {
         try (TestAgent agent = TestAgent.launch(
- Executable.path(),
+                Executable.path(),
                 directory,
-                List.of("-dev", "-hcl=acl { enabled = true, default_policy = \"deny\", tokens { initial_management = \"root\""
-                        + " } }"))) {
+                List.of(
+                        "-dev",
+                        "-hcl=acl { enabled = true, default_policy = \"deny\", tokens { initial_management = \"root\""
+                                + " } }"))) {
             Awaitility.await()
                     .ignoreExceptions()
                     .until(() -> agent.get("/v1/acl/tokens?token=root").statusCode() == 200);

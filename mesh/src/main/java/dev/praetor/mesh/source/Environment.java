@@ -12,7 +12,6 @@ import java.util.random.RandomGenerator;
  *
  * @param address the agent's advertised LAN address
  * @param dnsDomains the DNS domain, followed by the alternative domain if there is one; each ends in a dot
- * @param defaultAllow whether a connection that matches no intention is allowed
  */
 public record Environment(
         String node,
@@ -20,7 +19,7 @@ public record Environment(
         String address,
         Proxy.AgentIpv6 ipv6,
         List<String> dnsDomains,
-        boolean defaultAllow,
+        DefaultPolicy defaultPolicy,
         Router router,
         Grants grants,
         Registrations registrations,

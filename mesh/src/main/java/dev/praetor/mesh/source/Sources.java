@@ -61,7 +61,7 @@ final class Sources implements Inputs {
                         input,
                         queries.allowedServices(SidecarMethods.INTENTION_UPSTREAMS_DESTINATION, input.service()),
                         sink);
-            case Input.DefaultAllow input -> constant(input, agent.defaultAllow(), sink);
+            case Input.DefaultAllow input -> defaultAllow(sinkOf(input, sink));
             case Input.PostQuantum input -> constant(input, postQuantum, sink);
             case Input.Entry input -> query(input, queries.entry(input), sink);
             case Input.Entries input -> query(input, queries.entries(input), sink);
@@ -75,6 +75,14 @@ final class Sources implements Inputs {
             case Input.Exports input -> query(input, peers.exports(), sink);
             case Input.DialedPeers input -> query(input, peers.dialedPeers(), sink);
         };
+    }
+
+    private Watch defaultAllow(Consumer<Result<Boolean>> sink) {
+        DefaultPolicy policy = agent.defaultPolicy();
+        Runnable publish = () -> sink.accept(Result.of(policy.allows().getAsBoolean()));
+        Runnable remove = policy.onChange().apply(() -> context.executor().execute(publish));
+        publish.run();
+        return remove::run;
     }
 
     private Proxy proxy(Registration registration) {

@@ -11,6 +11,7 @@ import dev.praetor.envoy.proxy.ProxyKey;
 import dev.praetor.grpc.Status;
 import dev.praetor.mesh.graph.Result;
 import dev.praetor.mesh.graph.Watch;
+import dev.praetor.mesh.source.DefaultPolicy;
 import dev.praetor.mesh.source.Environment;
 import dev.praetor.mesh.source.Grants;
 import dev.praetor.mesh.source.Graphs;
@@ -60,7 +61,7 @@ class ProxyFeedTest {
             "127.0.0.1",
             Proxy.AgentIpv6.NONE,
             List.of("consul."),
-            true,
+            new DefaultPolicy(() -> true, _ -> () -> {}),
             new Servers(),
             grants,
             this::watch,

@@ -240,6 +240,12 @@ public record Advice(Situation situation) {
                 secure("Once every agent has the key, set encrypt_verify_outgoing = true on all of them and restart"
                         + " them. Then do the same with encrypt_verify_incoming = true");
             case ACLS_DISABLED -> enableAcls();
+            case POLICY_RESTRICTION_IGNORED ->
+                write("Correct each policy, and move its rules out of any partition or namespace block: praetor acl"
+                        + " policy update -name NAME -rules @FILE");
+            case DENIES_AS_SERVERS_DO ->
+                restart("Give this agent's callers the tokens and intentions that they need. Then set " + names
+                        + " on it, and restart it; see docs/operate/security/acls.md#client-agents");
             case MESH_DENIES_WITHOUT_ACLS ->
                 restart("Create intentions for the calls that must work, and set default_intention_policy = \"deny\"."
                         + " To admit every caller instead, set it to \"allow\". Then restart the agent; see"

@@ -43,6 +43,8 @@ public record Finding(
             "tls",
             "gossip",
             "acl",
+            "policies",
+            "defaults",
             "intentions",
             "membership",
             "grpc",

@@ -108,6 +108,9 @@ public enum Problem {
     GOSSIP_UNENCRYPTED("gossip", "warn"),
     GOSSIP_ENCRYPTION_OPTIONAL("gossip", "warn"),
     ACLS_DISABLED("acl", "warn"),
+    POLICY_RESTRICTION_IGNORED("policies", "warn"),
+    /** The settings that would confirm it. */
+    DENIES_AS_SERVERS_DO("defaults", "warn"),
     MESH_DENIES_WITHOUT_ACLS("intentions", "warn"),
     /** The directory. */
     MEMBERSHIP_NOT_STORED("membership", "warn"),
@@ -173,6 +176,8 @@ public enum Problem {
                     GOSSIP_UNENCRYPTED,
                     GOSSIP_ENCRYPTION_OPTIONAL,
                     ACLS_DISABLED,
+                    POLICY_RESTRICTION_IGNORED,
+                    DENIES_AS_SERVERS_DO,
                     MESH_DENIES_WITHOUT_ACLS,
                     JAVA_VULNERABLE,
                     CLIENT_JVM_OPTIONS,

@@ -204,6 +204,7 @@ public final class RecoveryModule implements ServerModule {
                 .ifPresent(observed::add);
         PendingConfigCheck.of(history.journal().view(), permissions.authorizer())
                 .ifPresent(observed::add);
+        PolicyCheck.of(context.consensus().snapshot(), permissions.authorizer()).ifPresent(observed::add);
         observed.addAll(LeaderChecks.of(context, permissions.authorizer()));
         GatewayCertificates.check(
                         context.consensus().snapshot(),

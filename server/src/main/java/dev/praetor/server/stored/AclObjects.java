@@ -39,7 +39,11 @@ final class AclObjects {
         String subject = subject("policy", policy.name());
         RuleSet.requireHeadroom(policy.rules());
         try {
-            if (RuleSet.parseStored(policy.rules()).hasMixedCaseLevel()) {
+            RuleSet rules = RuleSet.parseStored(policy.rules());
+            if (!rules.ignoredRestriction().isEmpty()) {
+                problems.warn(subject, "a restriction has no effect: " + rules.ignoredRestriction(), UPDATE_POLICY);
+            }
+            if (rules.hasMixedCaseLevel()) {
                 problems.warn(
                         subject,
                         "a level is not in lowercase; with other rules for the same name, it may allow less than in"

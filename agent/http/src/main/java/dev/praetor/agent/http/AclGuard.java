@@ -59,11 +59,12 @@ public final class AclGuard {
 
     /** Responds with 401 if ACLs are disabled. */
     public Handler requireAclsEnabled(Handler handler) {
-        return aclsDisabled()
-                ? open(_ -> {
-                    throw new HttpError(401, "ACL support disabled");
-                })
-                : handler;
+        return open(request -> {
+            if (aclsDisabled()) {
+                throw new HttpError(401, "ACL support disabled");
+            }
+            return handler.handle(request);
+        });
     }
 
     /** Requires {@code agent:read} on this agent. */
@@ -165,8 +166,7 @@ public final class AclGuard {
     }
 
     /** Whether ACLs are disabled. */
-    @SuppressWarnings("ReferenceEquality") // the constant is a sentinel
     public boolean aclsDisabled() {
-        return permissions == LocalPermissions.OFF;
+        return permissions.isOff();
     }
 }

@@ -1,6 +1,5 @@
 package dev.praetor.agent.http;
 
-import dev.praetor.agent.config.NetworkConfig;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.Settings;
 import dev.praetor.agent.config.key.DnsKeys;
@@ -10,7 +9,6 @@ import dev.praetor.base.socket.Subnet;
 import dev.praetor.protocol.settings.QueryTimes;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,8 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param alwaysPretty whether JSON is always indented, as with {@code -dev}
  * @param defaultAclPolicy {@code allow} or {@code deny}, sent in every response
  * @param translateWanAddresses whether {@code X-Consul-Translate-Addresses} is sent
- * @param hosts the domains, including subdomains, allowed in {@code Host} besides this machine's names; {@code null}
- *     allows any
+ * @param hosts what a browser may send in {@code Host}; {@code null} allows any
  * @param timeouts the time limits of new connections
  * @param maxBodyBytes the body size limit of endpoints without their own
  * @param maxStreamsPerClient the concurrent HTTP/2 requests of one address; not positive for no limit
@@ -45,18 +42,26 @@ public record HttpSettings(
         String defaultAclPolicy,
         boolean translateWanAddresses,
         QueryTimes queryTimes,
-        @Nullable List<String> hosts,
+        @Nullable Hosts hosts,
         HttpTimeouts timeouts,
         long maxBodyBytes,
         int maxStreamsPerClient) {
 
     public static final int DEFAULT_MAX_HEADER_BYTES = 1 << 20;
 
+    /**
+     * The rule of {@link SiteGuard} against DNS rebinding.
+     *
+     * @param domains allowed with their subdomains, besides this machine's names
+     * @param everywhere whether it applies to all connections, not only to those from a loopback address
+     * @param checksTokens whether the agent rejects an invalid token
+     */
+    public record Hosts(List<String> domains, boolean everywhere, boolean checksTokens) {}
+
     public HttpSettings {
         responseHeaders = ConfiguredHeaders.of(responseHeaders);
         blockEndpoints = List.copyOf(blockEndpoints);
         allowWriteFrom = List.copyOf(allowWriteFrom);
-        hosts = hosts == null ? null : List.copyOf(hosts);
         maxHeaderBytes = maxHeaderBytes <= 0 ? DEFAULT_MAX_HEADER_BYTES : maxHeaderBytes;
         maxBodyBytes = maxBodyBytes <= 0 ? Settings.DEFAULTS.get(HttpKeys.MAX_REQUEST_BODY_SIZE) : maxBodyBytes;
         txnMaxRequestLength = Math.max(txnMaxRequestLength, kvMaxValueSize);
@@ -70,22 +75,20 @@ public record HttpSettings(
     /**
      * Reads the settings.
      *
-     * @param startup supplies the ACL policy and the listeners, which are not reloadable
+     * @param startup supplies the settings that are not reloadable
      */
-    public static HttpSettings of(RuntimeConfig startup, RuntimeConfig current) {
+    public static HttpSettings of(
+            RuntimeConfig startup, RuntimeConfig current, boolean aclsEnabled, boolean allowByDefault) {
         boolean dev = startup.node().devMode();
-        List<String> hosts = dev && isOnLoopbackOnly(startup.network())
-                ? List.of(startup.node().name(), startup.get(DnsKeys.DOMAIN), startup.get(DnsKeys.ALT_DOMAIN))
-                : null;
-        return of(current.settings(), dev, startup.allowsByDefault(), current.queryTimes(), hosts);
+        Hosts hosts = new Hosts(
+                List.of(startup.node().name(), startup.get(DnsKeys.DOMAIN), startup.get(DnsKeys.ALT_DOMAIN)),
+                dev,
+                aclsEnabled);
+        return of(current.settings(), dev, allowByDefault, current.queryTimes(), hosts);
     }
 
     private static HttpSettings of(
-            Settings settings,
-            boolean dev,
-            boolean allowByDefault,
-            QueryTimes queryTimes,
-            @Nullable List<String> hosts) {
+            Settings settings, boolean dev, boolean allowByDefault, QueryTimes queryTimes, @Nullable Hosts hosts) {
         return new HttpSettings(
                 settings.get(HttpKeys.RESPONSE_HEADERS).entrySet().stream()
                         .map(each -> new Response.Header(each.getKey(), each.getValue()))
@@ -114,11 +117,5 @@ public record HttpSettings(
                         settings.get(HttpKeys.IDLE_TIMEOUT)),
                 settings.get(HttpKeys.MAX_REQUEST_BODY_SIZE),
                 settings.get(HttpKeys.MAX_STREAMS_PER_CLIENT));
-    }
-
-    private static boolean isOnLoopbackOnly(NetworkConfig network) {
-        return Stream.concat(network.http().stream(), network.https().stream())
-                .allMatch(
-                        address -> address.startsWith("unix:") || address.startsWith("127.") || address.equals("::1"));
     }
 }

@@ -1,19 +1,22 @@
 package dev.praetor.agent.http;
 
+import dev.praetor.agent.http.HttpSettings.Hosts;
+import dev.praetor.model.acl.ACLToken;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Protects the agent from cross-site requests by a browser on this machine. Other clients send none of the headers
- * checked here. Pure and thread-safe.
+ * Protects the agent from cross-site requests by a browser on this machine. Other clients are not
+ * affected. Pure and thread-safe.
  *
  * <ul>
  *   <li>A write is rejected if its {@code Origin} and {@code Host} are different sites. {@code Sec-Fetch-Site} and
  *       {@code X-Forwarded-Host} can also show that the sites match, because a page cannot set them.
- *   <li>If the settings list hosts, every request must name one of them, this machine or an IP address. This prevents
- *       DNS rebinding.
+ *   <li>On a loopback connection or a dev agent, a browser must name this machine, an IP address or a listed host. This
+ *       prevents DNS rebinding, where a page's own name resolves to this machine. A request with its own token is exempt
+ *       if ACLs are enabled, because it gains nothing from being local.
  * </ul>
  */
 final class SiteGuard {
@@ -24,17 +27,21 @@ final class SiteGuard {
 
     /** Returns the reason to reject a request, or {@code null} to allow it. */
     static @Nullable String rejection(RequestHead head, InetSocketAddress remote, HttpSettings settings) {
-        List<String> hosts = settings.hosts();
-        String origin = isRead(head.method()) ? "" : orEmpty(head.headers().first("Origin"));
-        if (hosts == null && origin.isEmpty()) {
+        Headers headers = head.headers();
+        String origin = isRead(head.method()) ? "" : orEmpty(headers.first("Origin"));
+        if (!isBrowser(headers)) {
             return null;
         }
-        String host = orEmpty(head.headers().first("Host"));
+        String host = orEmpty(headers.first("Host"));
         String allowed = allowedOrigin(settings);
-        if (hosts != null && remote.getAddress() != null && !isAllowedHost(name(host), hosts, allowed)) {
-            return "Access is restricted: a development agent on the loopback address accepts the host localhost, not"
-                    + " \""
-                    + host + "\". To allow that name, set " + SETTING + "\"http://" + host + "\" }.";
+        Hosts hosts = settings.hosts();
+        if (hosts != null
+                && remote.getAddress() != null
+                && (hosts.everywhere() || remote.getAddress().isLoopbackAddress())
+                && !(hosts.checksTokens() && hasToken(head))
+                && !isAllowedHost(name(host), hosts.domains(), allowed)) {
+            return "Access is restricted: a browser without a token may use the host localhost, not \"" + host
+                    + "\". To allow that name, set " + SETTING + "\"http://" + host + "\" }.";
         }
         if (origin.isEmpty() || isSameSite(origin, host, head.headers())) {
             return null;
@@ -45,6 +52,26 @@ final class SiteGuard {
         return "Access is restricted: the write comes from the origin \"" + origin
                 + "\", which does not match the host \"" + host + "\". To allow it, set " + SETTING + "\"" + origin
                 + "\" }.";
+    }
+
+    /**
+     * A page can hide or replace most of these headers, but cannot remove {@code Accept-Language}. Node.js sends that
+     * one too, but also {@code Sec-Fetch-Mode}, which a browser never sends without {@code Sec-Fetch-Site}.
+     */
+    private static boolean isBrowser(Headers headers) {
+        String agent = orEmpty(headers.first("User-Agent"));
+        return headers.first("Origin") != null
+                || headers.first("Referer") != null
+                || headers.first("Sec-Fetch-Site") != null
+                || (headers.first("Accept-Language") != null && headers.first("Sec-Fetch-Mode") == null)
+                || (agent.startsWith("Mozilla/") && !agent.contains("PowerShell"));
+    }
+
+    /** Anyone knows the anonymous token. */
+    private static boolean hasToken(RequestHead head) {
+        QueryString parameters = QueryString.parse(head.target().query());
+        String token = parameters == null ? "" : CommonParameters.suppliedToken(parameters, head.headers()::first);
+        return !token.isBlank() && !token.strip().equals(ACLToken.ANONYMOUS_SECRET);
     }
 
     private static boolean isRead(String method) {

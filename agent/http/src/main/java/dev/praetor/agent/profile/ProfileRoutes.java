@@ -45,9 +45,9 @@ public final class ProfileRoutes {
     private static void add(Routes routes, BooleanSupplier enabled, AclGuard guard, String name, Handler handler) {
         routes.debug(
                 ROOT + name,
-                guard.aclsDisabled()
-                        ? request -> enabled.getAsBoolean() ? handler.handle(request) : Reply.of(rejection(404, null))
-                        : request -> guard.permits(request, Resource.OPERATOR, Access.READ)
+                request -> guard.aclsDisabled()
+                        ? enabled.getAsBoolean() ? handler.handle(request) : Reply.of(rejection(404, null))
+                        : guard.permits(request, Resource.OPERATOR, Access.READ)
                                 .then(permitted ->
                                         permitted ? handler.handle(request) : Reply.of(rejection(403, Response.TEXT))));
     }

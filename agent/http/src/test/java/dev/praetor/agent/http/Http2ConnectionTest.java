@@ -83,7 +83,7 @@ final class Http2ConnectionTest implements RequestAuditor {
                 "allow",
                 false,
                 defaults.queryTimes(),
-                List.of(),
+                new HttpSettings.Hosts(List.of(), false, false),
                 timeouts,
                 MAX_BODY,
                 maxStreams);
@@ -131,7 +131,12 @@ final class Http2ConnectionTest implements RequestAuditor {
         assertThat(cookies.fields.get("x-team")).hasToString("a");
         assertThat(cookies.fields.get("keep-alive")).isNull();
         assertThat(client.get("/v1/header?name=Host", "host", "localhost").body).hasToString("localhost");
-        assertThat(client.send(fields("GET", "/v1/header").authority("rebound.example"), true).statuses)
+        assertThat(client.send(
+                                fields("GET", "/v1/header")
+                                        .authority("rebound.example")
+                                        .add("accept-language", "en"),
+                                true)
+                        .statuses)
                 .containsExactly("403");
         assertThat(client.get("/v1/header", "host", "other").statuses).containsExactly("400");
         assertThat(audited)

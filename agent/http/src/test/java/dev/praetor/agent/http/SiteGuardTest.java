@@ -24,7 +24,7 @@ final class SiteGuardTest {
         server.close();
     }
 
-    private static HttpSettings settings(List<Response.Header> headers, @Nullable List<String> hosts) {
+    private static HttpSettings settings(List<Response.Header> headers, HttpSettings.@Nullable Hosts hosts) {
         HttpSettings defaults = HttpSettings.defaults();
         return new HttpSettings(
                 headers,
@@ -103,7 +103,8 @@ final class SiteGuardTest {
 
     @Test
     void enforcesTheHostAllowlist() {
-        try (TestServer guarded = new TestServer(settings(List.of(), List.of("laptop", "consul", "alt.test.")))) {
+        try (TestServer guarded = new TestServer(
+                settings(List.of(), new HttpSettings.Hosts(List.of("laptop", "consul", "alt.test."), false, false)))) {
             for (String host : List.of(
                     "localhost:8500",
                     "LOCALHOST",
@@ -114,16 +115,34 @@ final class SiteGuardTest {
                     "192.168.1.7:8500",
                     "laptop:8500",
                     "consul.service.consul:8500")) {
-                assertThat(call(guarded, "GET", host)).as(host).startsWith(OK);
+                assertThat(call(guarded, "GET", host, "Accept-Language: en"))
+                        .as(host)
+                        .startsWith(OK);
             }
             for (String host :
                     List.of("evil.example:8500", "127.0.0.1.evil.example", "not.consul.example", "localhost.evil")) {
-                assertThat(call(guarded, "GET", host))
+                assertThat(call(guarded, "GET", host, "Accept-Language: en"))
                         .as(host)
                         .startsWith(FORBIDDEN)
                         .contains("\"" + host + "\"")
                         .contains("http_config.response_headers");
             }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        false | User-Agent: Go-http-client/1.1      | Accept: */*               | 200
+        false | Accept-Language: *                  | Sec-Fetch-Mode: cors      | 200
+        false | User-Agent: Mozilla/5.0 PowerShell  | Accept: */*               | 200
+        false | User-Agent: Mozilla/5.0             | Accept: */*               | 403
+        false | Referer: http://pages.example/      | X-Consul-Token: made-up   | 403
+        true  | Referer: http://pages.example/      | X-Consul-Token: anonymous | 403
+        true  | Referer: http://pages.example/      | X-Consul-Token: own       | 200
+        """)
+    void rejectsAForeignHostOnlyFromABrowserWithoutItsOwnToken(boolean acls, String first, String second, int status) {
+        try (TestServer guarded = new TestServer(settings(List.of(), new HttpSettings.Hosts(List.of(), false, acls)))) {
+            assertThat(call(guarded, "GET", "pages.example", first, second)).startsWith("HTTP/1.1 " + status);
         }
     }
 }

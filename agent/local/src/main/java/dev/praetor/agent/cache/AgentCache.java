@@ -107,7 +107,7 @@ public final class AgentCache implements AutoCloseable {
             this.entry = kind == CacheRequest.Kind.REFRESHED
                     ? new RefreshedEntry<>(source, clock, timers, random, this)
                     : new SimpleEntry<>(source, clock, this);
-            this.permissions = kind == CacheRequest.Kind.PUBLIC || resolver.equals(LocalPermissions.OFF)
+            this.permissions = kind == CacheRequest.Kind.PUBLIC || resolver.isOff()
                     ? null
                     : new PermissionCheck(resolver, source.token(), clock, timers, entry::invalidate);
             this.emptySize = ENTRY_BYTES + CacheSource.COPIES * requestBytes + FilterSize.of(source.filter());

@@ -111,7 +111,8 @@ public final class GossipPools implements AutoCloseable {
                 config.settings().get(ServerKeys.READ_REPLICA) && !config.node().bootstrap()
                         ? ServerTags.asReadReplica(tags.lan())
                         : tags.lan();
-        Map<String, String> allTags = PeerPortTag.addTo(CapacityTag.addTo(enrollment.addTo(lanTags)), config);
+        Map<String, String> allTags =
+                IntentionTag.addTo(PeerPortTag.addTo(CapacityTag.addTo(enrollment.addTo(lanTags)), config), config);
         Advertisement advertisement = config.settings().get(ServerKeys.MIGRATE_FROM_CONSUL)
                 ? Advertisement.besideConsul(datacenter, allTags, stage)
                 : new Advertisement(

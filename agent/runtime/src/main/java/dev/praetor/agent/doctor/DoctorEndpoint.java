@@ -67,7 +67,8 @@ public record DoctorEndpoint(
         TokenExpiryMonitor tokens,
         Supplier<List<RejectedEntry>> rejected,
         AgentMesh mesh,
-        MeshCertificates certificates) {
+        MeshCertificates certificates,
+        Supplier<List<String>> inheritedDefaults) {
     private static final Duration SERVER_TIMEOUT = Duration.ofMillis(3500);
 
     /** The token is resolved while the server is called, because a late response suggests that this is slow too. */
@@ -84,7 +85,7 @@ public record DoctorEndpoint(
         new VerdictEndpoint(
                         api,
                         timers,
-                        config,
+                        guard,
                         request -> findings(request, api, guard)
                                 .otherwise(cause -> ErrorCode.of(cause).isDenial()
                                         ? redacted(request, api)
@@ -212,6 +213,16 @@ public record DoctorEndpoint(
         all.addAll(features.local());
         all.addAll(RuntimeCheck.of(config.node().name(), config.node().server(), JavaRuntime.current()));
         all.addAll(checkAgent(servers));
+        List<String> inherited = inheritedDefaults.get();
+        if (!inherited.isEmpty()) {
+            // The check of this agent's own ACL settings would contradict it.
+            all.removeIf(each -> each.id().equals("acl") && each.problem() == null);
+            all.removeIf(each -> each.problem() == Problem.ACLS_DISABLED && inherited.contains("acl.enabled = true"));
+            all.add(Problem.DENIES_AS_SERVERS_DO.observed(
+                    config.node().name() + " takes settings that it omits from its servers, and so denies requests or"
+                            + " connections that Consul and Praetor 0.9 allowed",
+                    inherited));
+        }
         return Diagnosis.of(concat(servers, new Advice(Situation.of(facts(), all, servers)).findings(all)));
     }
 

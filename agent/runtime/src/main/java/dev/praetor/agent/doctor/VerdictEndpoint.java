@@ -2,8 +2,7 @@ package dev.praetor.agent.doctor;
 
 import static dev.praetor.agent.http.Endpoint.DATACENTER;
 
-import dev.praetor.agent.config.RuntimeConfig;
-import dev.praetor.agent.config.key.AclKeys;
+import dev.praetor.agent.http.AclGuard;
 import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
@@ -18,7 +17,7 @@ import java.util.List;
 import java.util.function.Function;
 
 /** {@code GET /v1/praetor/verdict}: the verdict of {@code status}, for clients that have no rules of their own. */
-record VerdictEndpoint(Api api, Timers timers, RuntimeConfig config, Function<Request, Reply<List<Finding>>> doctor) {
+record VerdictEndpoint(Api api, Timers timers, AclGuard guard, Function<Request, Reply<List<Finding>>> doctor) {
 
     void register(Routes routes) {
         routes.get("/v1/praetor/verdict", "Sum up the health of a datacenter")
@@ -32,8 +31,8 @@ record VerdictEndpoint(Api api, Timers timers, RuntimeConfig config, Function<Re
         String token = api.parameters().token(request);
         // The servers do not tell an anonymous caller whether they hid anything.
         boolean mayBeFiltered = (token.isEmpty() || token.equals("anonymous"))
-                && config.get(AclKeys.ENABLED)
-                && config.get(AclKeys.DEFAULT_POLICY).equals("deny");
+                && !guard.aclsDisabled()
+                && api.settings().defaultAclPolicy().equals("deny");
         Reply<List<Finding>> findings =
                 datacenter.equals(api.datacenter()) ? doctor.apply(request) : Reply.of(List.of());
         EvidenceReader reader =

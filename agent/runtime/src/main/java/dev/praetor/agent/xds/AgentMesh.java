@@ -2,7 +2,6 @@ package dev.praetor.agent.xds;
 
 import dev.praetor.agent.acl.LocalPermissions;
 import dev.praetor.agent.config.RuntimeConfig;
-import dev.praetor.agent.config.key.AclKeys;
 import dev.praetor.agent.config.key.DnsKeys;
 import dev.praetor.agent.config.key.MeshKeys;
 import dev.praetor.agent.connect.MeshCertificates;
@@ -33,6 +32,7 @@ import dev.praetor.mesh.ads.ProxyStatuses;
 import dev.praetor.mesh.dataplane.DataplaneProto;
 import dev.praetor.mesh.dataplane.DataplaneService;
 import dev.praetor.mesh.source.CatalogRegistrations;
+import dev.praetor.mesh.source.DefaultPolicy;
 import dev.praetor.mesh.source.Environment;
 import dev.praetor.mesh.source.Grants;
 import dev.praetor.mesh.source.Registrations;
@@ -70,6 +70,7 @@ public final class AgentMesh {
     private final Supplier<String> defaultToken;
     private final Router router;
     private final LocalPermissions permissions;
+    private final DefaultPolicy defaultPolicy;
     private final MeshCertificates certificates;
     private final Time time;
     private final Metrics metrics;
@@ -85,6 +86,7 @@ public final class AgentMesh {
             Supplier<String> defaultToken,
             Router router,
             LocalPermissions permissions,
+            DefaultPolicy defaultPolicy,
             MeshCertificates certificates,
             Time time,
             Metrics metrics) {
@@ -94,6 +96,7 @@ public final class AgentMesh {
         this.defaultToken = defaultToken;
         this.router = router;
         this.permissions = permissions;
+        this.defaultPolicy = defaultPolicy;
         this.certificates = certificates;
         this.time = time;
         this.metrics = metrics;
@@ -218,7 +221,7 @@ public final class AgentMesh {
                         .filter(domain -> !domain.isEmpty())
                         .map(domain -> domain.endsWith(".") ? domain : domain + ".")
                         .toList(),
-                config.intentionDefault().allow(),
+                defaultPolicy,
                 router,
                 grants(server),
                 server == null ? own : new CatalogRegistrations(own, server.watches(), time.timers()),
@@ -236,11 +239,12 @@ public final class AgentMesh {
     }
 
     private Grants grants(@Nullable ServerNode server) {
-        if (!config.get(AclKeys.ENABLED)) {
-            return Grants.UNLIMITED;
+        if (server == null) {
+            Grants enforced = Grants.ofClient(permissions::of);
+            return token -> (permissions.isOff() ? Grants.UNLIMITED : enforced).resolve(token);
         }
-        return server == null
-                ? Grants.ofClient(permissions::of)
+        return permissions.isOff()
+                ? Grants.UNLIMITED
                 : Grants.ofServer(
                         permissions::of,
                         token -> StateTokenResolver.isLocal(server.consensus().snapshot(), token));

@@ -11,9 +11,11 @@ public final class RuleSet {
 
     private final List<Rule> rules;
     private final List<String> warnings;
+    private final String ignoredRestriction;
     private final boolean mixedCase;
 
-    RuleSet(List<Rule> rules, List<String> warnings, boolean mixedCase) {
+    RuleSet(List<Rule> rules, List<String> warnings, String ignoredRestriction, boolean mixedCase) {
+        this.ignoredRestriction = ignoredRestriction;
         this.mixedCase = mixedCase;
         this.warnings = warnings;
         this.rules = List.copyOf(rules);
@@ -63,12 +65,27 @@ public final class RuleSet {
         }
     }
 
+    /** The {@link #ignoredRestriction} of a stored policy; empty if its rules are invalid or too large to parse. */
+    public static String ignoredRestrictionOf(String rules) {
+        try {
+            requireHeadroom(rules);
+            return parseStored(rules).ignoredRestriction();
+        } catch (RulesException | MemoryLimitException unreadable) {
+            return "";
+        }
+    }
+
     /**
      * Returns warnings about parts that are accepted but have no effect, such as a misspelled rule. Each is one line of
      * ASCII.
      */
     public List<String> warnings() {
         return warnings;
+    }
+
+    /** Returns the first of the warnings whose part would restrict access if it applied, or an empty string. */
+    public String ignoredRestriction() {
+        return ignoredRestriction;
     }
 
     /** Estimates the heap usage, for caches that are bounded in bytes. */

@@ -15,22 +15,35 @@ final class RuleWarnings {
 
     private final List<String> messages = new ArrayList<>(0);
     private int omitted;
+    private String restriction = "";
 
-    void unknownRule(String key) {
-        add("unknown rule " + quoted(key) + " is ignored");
+    /** Each method takes whether the ignored part would restrict access. */
+    void unknownRule(String key, boolean restricts) {
+        add("unknown rule " + quoted(key) + " is ignored", restricts);
     }
 
-    void unknownField(BlockKind kind, String name, String field) {
-        add("unknown field " + quoted(field) + " in " + kind.key() + " " + quoted(name) + " is ignored");
+    void unknownField(BlockKind kind, String name, String field, boolean restricts) {
+        add("unknown field " + quoted(field) + " in " + kind.key() + " " + quoted(name) + " is ignored", restricts);
     }
 
-    void missingName(BlockKind kind, String effectiveName) {
-        add("a " + kind.key() + " rule has no name and applies only to " + quoted(effectiveName) + "; write "
-                + kind.key() + " \"NAME\" { ... }");
+    void missingName(BlockKind kind, String effectiveName, boolean restricts) {
+        add(
+                "a " + kind.key() + " rule has no name and applies only to " + quoted(effectiveName) + "; write "
+                        + kind.key() + " \"NAME\" { ... }",
+                restricts);
     }
 
-    void ignoredLevel(Resource resource, String written, Level level) {
-        add(resource.text() + " = " + quoted(written) + " is ignored; write " + quoted(level.text()));
+    void ignoredLevel(Resource resource, String written, Level level, boolean restricts) {
+        add(resource.text() + " = " + quoted(written) + " is ignored; write " + quoted(level.text()), restricts);
+    }
+
+    void overriddenDeny(String path) {
+        add("a deny in " + quoted(path) + " is ignored, because the field is set again", true);
+    }
+
+    /** Returns the first warning about a part that would restrict access, or an empty string. */
+    String restriction() {
+        return restriction;
     }
 
     List<String> messages() {
@@ -41,7 +54,10 @@ final class RuleWarnings {
         return List.copyOf(all);
     }
 
-    private void add(String message) {
+    private void add(String message, boolean restricts) {
+        if (restricts && restriction.isEmpty()) {
+            restriction = message;
+        }
         if (messages.size() < MAX_WARNINGS) {
             messages.add(message);
         } else {

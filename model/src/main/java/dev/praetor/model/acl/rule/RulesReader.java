@@ -6,7 +6,11 @@ import dev.praetor.base.hcl.HclException;
 import dev.praetor.base.hcl.HclItem;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Parses policy rules. Validates them in Consul's order, because only the first error is reported. Not thread-safe. */
@@ -42,26 +46,84 @@ final class RulesReader {
 
     static RuleSet read(String text) throws RulesException {
         RulesReader reader = new RulesReader(parse(text));
-        reader.readScalar(Resource.ACL);
+        reader.readKnownRules();
+        reader.findUnknownRules();
+        return new RuleSet(reader.rules, reader.warnings.messages(), reader.warnings.restriction(), reader.mixedCase);
+    }
+
+    private void readKnownRules() throws RulesException {
+        readScalar(Resource.ACL);
         for (BlockKind kind : BlockKind.ALL) {
-            reader.readBlocks(kind);
+            readBlocks(kind);
         }
         for (Resource resource : LAST) {
-            reader.readScalar(resource);
+            readScalar(resource);
         }
-        reader.findUnknownRules();
-        return new RuleSet(reader.rules, reader.warnings.messages(), reader.mixedCase);
     }
 
     private void findUnknownRules() {
-        for (String key : keys(items)) {
-            boolean known = key.equalsIgnoreCase(Resource.ACL.text())
-                    || LAST.stream().anyMatch(resource -> key.equalsIgnoreCase(resource.text()))
-                    || BlockKind.ALL.stream().anyMatch(kind -> key.equalsIgnoreCase(kind.key()));
-            if (!known) {
-                warnings.unknownRule(key);
+        List<HclItem> unknown =
+                items.stream().filter(item -> !isRule(item.key())).toList();
+        List<HclItem> nested =
+                unknown.stream().flatMap(RulesReader::nestedRules).toList();
+        boolean narrows = !nested.isEmpty() && wouldNarrow(nested);
+        byKey(unknown)
+                .forEach((key, same) -> warnings.unknownRule(
+                        key,
+                        hasDeny(same)
+                                || (narrows
+                                        && same.stream()
+                                                .anyMatch(item -> nestedRules(item)
+                                                        .findAny()
+                                                        .isPresent()))));
+    }
+
+    private static boolean isRule(String key) {
+        return key.equalsIgnoreCase(Resource.ACL.text())
+                || LAST.stream().anyMatch(resource -> key.equalsIgnoreCase(resource.text()))
+                || BlockKind.ALL.stream().anyMatch(kind -> key.equalsIgnoreCase(kind.key()));
+    }
+
+    /** Returns the rules inside unknown blocks, such as Consul Enterprise's {@code partition} and {@code namespace}. */
+    private static Stream<HclItem> nestedRules(HclItem item) {
+        for (int i = 0; i < item.keys().size(); i++) {
+            if (isRule(item.keys().get(i))) {
+                return Stream.of(new HclItem(item.keys().subList(i, item.keys().size()), item.value()));
             }
         }
+        return item.value() instanceof HclItem.Body body
+                ? body.items().stream().flatMap(RulesReader::nestedRules)
+                : Stream.empty();
+    }
+
+    /** Returns whether ignored rules would take away part of the policy's own grants, as a read below a write does. */
+    private boolean wouldNarrow(List<HclItem> ignored) {
+        RulesReader reader = new RulesReader(ignored);
+        try {
+            reader.readKnownRules();
+        } catch (RulesException invalid) {
+            return false;
+        }
+        return wouldNarrowWith(reader.rules);
+    }
+
+    private boolean wouldNarrowWith(List<Rule> ignored) {
+        RuleSet own = new RuleSet(rules, List.of(), "", mixedCase);
+        return !Authorizer.of(List.of(own), false)
+                .isWithin(Authorizer.of(List.of(own, new RuleSet(ignored, List.of(), "", true)), false));
+    }
+
+    private static boolean hasDeny(List<HclItem> items) {
+        return items.stream().map(HclItem::value).anyMatch(RulesReader::hasDeny);
+    }
+
+    private static boolean hasDeny(HclItem.Value value) {
+        return switch (value) {
+            case HclItem.Text(String text) -> Level.of(text) == Level.DENY;
+            case HclItem.Body(List<HclItem> inner) -> hasDeny(inner);
+            case HclItem.Elements(List<HclItem.Value> values) -> values.stream().anyMatch(RulesReader::hasDeny);
+            case HclItem.OtherLiteral _ -> false;
+        };
     }
 
     private static List<HclItem> parse(String text) throws RulesException {
@@ -90,7 +152,7 @@ final class RulesReader {
             rules.add(Rule.ofAll(resource, level));
             mixedCase |= !policy.equals(level.text());
         } else {
-            warnings.ignoredLevel(resource, policy, level);
+            warnings.ignoredLevel(resource, policy, level, wouldNarrowWith(List.of(Rule.ofAll(resource, level))));
         }
     }
 
@@ -118,19 +180,19 @@ final class RulesReader {
         } else if (item.value() instanceof HclItem.Body body) {
             readBody(kind, item.key(), body.items());
         } else {
-            warnings.missingName(kind, item.key());
+            warnings.missingName(kind, item.key(), hasDeny(item.value()));
             readBody(kind, item.key(), List.of(item));
         }
     }
 
     private void readBody(BlockKind kind, String name, List<HclItem> body) throws RulesException {
-        for (String field : keys(body)) {
+        byKey(body).forEach((field, same) -> {
             boolean known = field.equalsIgnoreCase("policy")
                     || (kind.resource() == Resource.SERVICE && field.equalsIgnoreCase("intentions"));
             if (!known) {
-                warnings.unknownField(kind, name, field);
+                warnings.unknownField(kind, name, field, hasDeny(same));
             }
-        }
+        });
         String path = "root." + kind.key() + "." + name;
         String policy = field(body, "policy", path);
         String intentions = kind.resource() == Resource.SERVICE ? field(body, "intentions", path) : "";
@@ -163,11 +225,14 @@ final class RulesReader {
     }
 
     /** Returns a field's value, or an empty string. If the key is repeated, in any case, the last value wins. */
-    private static String field(List<HclItem> fields, String key, String path) throws RulesException {
+    private String field(List<HclItem> fields, String key, String path) throws RulesException {
         String text = "";
         for (HclItem item : withKey(fields, key)) {
             if (!(item.value() instanceof HclItem.Text value)) {
                 throw parseError(path + "." + key + ": unknown type for string " + typeName(item));
+            }
+            if (Level.of(text) == Level.DENY && !hasDeny(value)) {
+                warnings.overriddenDeny(path + "." + key);
             }
             text = value.text();
         }
@@ -178,8 +243,8 @@ final class RulesReader {
         return fields.stream().filter(item -> item.key().equalsIgnoreCase(key)).toList();
     }
 
-    private static List<String> keys(List<HclItem> fields) {
-        return fields.stream().map(HclItem::key).distinct().toList();
+    private static Map<String, List<HclItem>> byKey(List<HclItem> fields) {
+        return fields.stream().collect(Collectors.groupingBy(HclItem::key, LinkedHashMap::new, Collectors.toList()));
     }
 
     /** Returns the Go type name that Consul's errors use for an item's value. */

@@ -70,7 +70,7 @@ final class WeakRules {
                 }
             }
         }
-        return new RuleSet(rules, policy.warnings(), false);
+        return new RuleSet(rules, policy.warnings(), policy.ignoredRestriction(), false);
     }
 
     /** Returns the level of a target that has only weak rules. */

@@ -3,9 +3,13 @@ package dev.praetor.model.acl.rule;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RuleWarningsTest {
 
@@ -27,6 +31,26 @@ class RuleWarningsTest {
                         "operator = \"READ\" is ignored; write \"read\"");
         assertThat(RuleSet.warningsOf("{\"acl_prefix\": {\"\": {\"policy\": \"write\"}}}"))
                 .containsExactly("unknown rule \"acl_prefix\" is ignored");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        partition "default" { key_prefix "secret/" { policy = "deny" } }                                 | partition
+        {"namespace": {"a": {"key": {"k": {"policy": "Deny"}}}}}                                         | namespace
+        key_prefix "" { policy = "write" } namespace_prefix "" { key_prefix "a/" { policy = "read" } }   | namespace_prefix
+        keys_prefix "secret/" { policy = "deny" }                                                        | keys_prefix
+        service "web" { policy = "write" intention = "deny" }                                            | intention
+        key_prefix { policy = "deny" }                                                                   | has no name
+        operator = "write" mesh = "Read"                                                                 | mesh
+        key "k" { policy = "deny" Policy = "read" }                                                      | set again
+        key_prefix "" { policy = "write" } namespace_prefix "" { key_prefix "" { policy = "read" } }     |
+        partition "default" { mesh = "write" namespace "a" { service_prefix "" { policy = "read" } } }   |
+        """)
+    void findsAnIgnoredPartThatWouldRestrictAccess(String rules, @Nullable String part) throws RulesException {
+        String restriction = RuleSet.parseStored(rules).ignoredRestriction();
+
+        assertThat(restriction.isEmpty()).as(restriction).isEqualTo(part == null);
+        assertThat(restriction).contains(Objects.requireNonNullElse(part, ""));
     }
 
     @Test

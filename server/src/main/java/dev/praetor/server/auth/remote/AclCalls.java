@@ -44,6 +44,20 @@ public record AclCalls(Router router, String datacenter, String targetDatacenter
         return call(AclMethods.TOKEN_READ, request, secret).map(response -> requireValid(response, secret));
     }
 
+    /** Returns the servers' {@code acl.default_policy}. Anyone may read the anonymous token, whose expanded form has it. */
+    public Reply<String> defaultPolicy() {
+        String secret = ACLToken.ANONYMOUS_SECRET;
+        Function<QueryOptions, ACLTokenGetRequest> request =
+                options -> new ACLTokenGetRequest(secret, ACLTokenGetRequest.SECRET, true, targetDatacenter, options);
+        return call(AclMethods.TOKEN_READ, request, secret).map(response -> {
+            String policy = response.expanded().agentAclDefaultPolicy();
+            if (policy.isEmpty()) {
+                throw TokenResolver.unknown(secret);
+            }
+            return policy;
+        });
+    }
+
     private ACLToken requireValid(ACLTokenResponse response, String secret) {
         ACLToken token = response.token();
         if (token == null) {

@@ -115,13 +115,22 @@ final class PolicyWriter {
         }
     }
 
-    /** An update may keep malformed rules that Consul accepted. */
+    /** An update may keep stored rules that a new policy could not have. */
     private RuleSet parse(ACLPolicy policy) {
         String rules = policy.rules();
         ACLPolicy stored = tools.find(AclTables.POLICIES, policy.id());
         RuleSet.requireHeadroom(rules);
         try {
-            return stored != null && stored.rules().equals(rules) ? RuleSet.parseStored(rules) : RuleSet.parse(rules);
+            if (stored != null && stored.rules().equals(rules)) {
+                return RuleSet.parseStored(rules);
+            }
+            RuleSet parsed = RuleSet.parse(rules);
+            if (!parsed.ignoredRestriction().isEmpty()) {
+                throw new RpcException("Invalid Policy: a restriction would have no effect: "
+                        + parsed.ignoredRestriction()
+                        + ". Correct or remove that part. Rules must not be inside a partition or namespace block");
+            }
+            return parsed;
         } catch (RulesException e) {
             throw new RpcException(String.valueOf(e.getMessage()));
         }

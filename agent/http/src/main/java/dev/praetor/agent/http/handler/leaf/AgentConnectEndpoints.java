@@ -24,6 +24,7 @@ import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.request.QuerySourceCodec;
 import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.protocol.ConnectCaMethods;
+import java.util.function.Supplier;
 
 /** {@code /v1/agent/connect}: rows 65 to 67. */
 public final class AgentConnectEndpoints {
@@ -36,7 +37,11 @@ public final class AgentConnectEndpoints {
      * @param intentionDefault applies to connections that match no intention
      */
     public static void register(
-            Routes routes, Api api, AclGuard guard, LeafCertificates certificates, IntentionDefault intentionDefault) {
+            Routes routes,
+            Api api,
+            AclGuard guard,
+            LeafCertificates certificates,
+            Supplier<IntentionDefault> intentionDefault) {
         routes.post("/v1/agent/connect/authorize", "Authorize an inbound mesh connection")
                 .body(AuthorizeBody.class)
                 .returns(AuthorizeDecision.class)

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** {@code POST /v1/agent/connect/authorize}: decides on a connection from cached intentions (semantics.md 12.7). */
@@ -36,9 +37,9 @@ final class Authorize implements LocalHandler {
 
     private final Api api;
     private final CommonParameters common;
-    private final IntentionDefault byDefault;
+    private final Supplier<IntentionDefault> byDefault;
 
-    Authorize(Api api, IntentionDefault byDefault) {
+    Authorize(Api api, Supplier<IntentionDefault> byDefault) {
         this.api = api;
         this.common = api.parameters();
         this.byDefault = byDefault;
@@ -106,7 +107,8 @@ final class Authorize implements LocalHandler {
                 return decide(intention);
             }
         }
-        return new AuthorizeDecision(byDefault.allow(), byDefault.reason());
+        IntentionDefault policy = byDefault.get();
+        return new AuthorizeDecision(policy.allow(), policy.reason());
     }
 
     /** An L7 intention or a JWT requirement denies, because this endpoint sees no HTTP request. */

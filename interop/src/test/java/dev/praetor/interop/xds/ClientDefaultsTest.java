@@ -1,0 +1,83 @@
+package dev.praetor.interop.xds;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.praetor.interop.agent.Executable;
+import dev.praetor.interop.xds.TestMesh.Node;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What a client agent decides if its configuration omits the defaults that its servers have. */
+@Tag("slow")
+final class ClientDefaultsTest {
+    private static final String LEAF = "/v1/agent/connect/ca/leaf/db";
+    private static final String TOKENS = "tokens { agent = \"root\" }";
+
+    @TempDir
+    private Path directory;
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        deny  |      | enabled = true                           | false | 403
+        deny  |      |                                          | false | 403
+        deny  |      | enabled = true, default_policy = "allow" | true  | 200
+        allow |      | enabled = true                           | true  | 200
+        allow | deny |                                          | false | 200
+        """)
+    void followsItsServers(
+            String policy, @Nullable String intentions, @Nullable String own, boolean admits, int anonymous)
+            throws IOException {
+        try (TestMesh mesh = new TestMesh(directory)) {
+            Node server = mesh.startAgent(Executable.path(), "s1", "-server", "-bootstrap", """
+                -hcl=acl { enabled = true, default_policy = "%s", tokens { initial_management = "root", agent = "root" } }
+                default_intention_policy = "%s"
+                performance { raft_multiplier = 1 }
+                """.formatted(
+                            policy, Objects.requireNonNullElse(intentions, "")));
+            String[] flags = {
+                "-retry-join=" + server.agent().lanAddress(),
+                "-retry-interval=1s",
+                "-hcl=acl { " + Objects.requireNonNullElse(own, "") + "\n" + TOKENS + " }"
+            };
+            Node client = mesh.startAgent(Executable.path(), "c1", flags);
+            int upstream = mesh.freePort();
+            int admin = mesh.freePort();
+            client.put("/v1/agent/service/register?token=root", """
+                {"Name": "db", "Port": %d, "Connect": {"SidecarService": {"Port": %d}}}
+                """.formatted(mesh.startApplication(), upstream));
+
+            TestMesh.eventually(() ->
+                    assertThat(client.agent().get(LEAF + "?token=root").body()).contains("PRIVATE KEY"));
+            mesh.startEnvoy(client, admin, "-proxy-id=db-sidecar-proxy", "-token=root");
+            assertThat(client.agent().get(LEAF).statusCode()).isEqualTo(anonymous);
+            assertThat(client.agent()
+                            .post("/v1/agent/connect/authorize?token=root", """
+                                {"Target": "db", "ClientCertURI": "spiffe://x.consul/ns/default/dc/dc1/svc/web"}
+                                """)
+                            .body())
+                    .contains("\"Authorized\":" + admits);
+            TestMesh.eventually(() -> {
+                String listener = mesh.get(admin, "/config_dump?resource=dynamic_listeners")
+                        .body();
+                // Without any intention, a filter that lists the allowed callers lists none.
+                assertThat(listener).contains("envoy.filters.network.rbac");
+                assertThat(listener.contains("\"DENY\"")).isEqualTo(admits);
+            });
+
+            if (anonymous == 403) {
+                server.agent().kill();
+                client.agent().terminate();
+                Node restarted = mesh.startAgent(Executable.path(), "c1", flags[2]);
+                TestMesh.eventually(
+                        () -> assertThat(restarted.agent().get("/v1/agent/self").statusCode())
+                                .isEqualTo(403));
+            }
+        }
+    }
+}
