@@ -85,13 +85,9 @@ final class Model {
     }
 
     private boolean mayEnd(Session session, Step step) {
-        if (step.kind() == Kind.RESTORE_SNAPSHOT) {
-            // An agent that has lost its token removes critical instances from the catalog, with all their checks.
-            return session.hasLocalCheck()
-                    && rotatedSinceSnapshot.values().stream()
-                            .anyMatch(lost -> lost.node().equals(session.node()));
-        }
-        return disturbs(step, session.node()) && !session.check().isEmpty();
+        return step.kind() != Kind.RESTORE_SNAPSHOT
+                && disturbs(step, session.node())
+                && !session.check().isEmpty();
     }
 
     private void change(Step step) {
