@@ -120,7 +120,7 @@ final class HttpOverHttp2Test {
                 frame(DATA, 0, ascii("down")),
                 frame(HEADERS, END_OF_HEADERS | END_OF_STREAM, headers("trailer", "x")));
         assertThat(probe(",\"Header\":{\"Host\":[\"web.test\"],\"X-Key\":[\"k\"],\"Keep-Alive\":[\"1\"]}"))
-                .isEqualTo(CheckResult.warning("HTTP GET " + url + ": 429 Too Many Requests Output: slow down"));
+                .isEqualTo(CheckResult.warning("HTTP GET " + shown() + ": 429 Too Many Requests Output: slow down"));
         assertThat(requests.getFirst())
                 .map(header -> header.getKey() + "=" + header.getValue())
                 .containsExactlyInAnyOrder(
@@ -149,10 +149,15 @@ final class HttpOverHttp2Test {
     void repeatsOnlyAReadOverHttp1() throws InterruptedException {
         byte[] http1Required = frame(RST_STREAM, 0, new byte[] {0, 0, 0, 13});
         respond(http1Required);
-        assertThat(probe("")).isEqualTo(CheckResult.passing("HTTP GET " + url + ": 200 OK Output: h1"));
+        assertThat(probe("")).isEqualTo(CheckResult.passing("HTTP GET " + shown() + ": 200 OK Output: h1"));
         respond(http1Required);
         assertThat(probe(",\"Method\":\"POST\""))
                 .isEqualTo(CheckResult.critical(
-                        "Post \"" + url + "\": stream terminated by RST_STREAM with error code: 13"));
+                        "Post \"" + shown() + "\": stream terminated by RST_STREAM with error code: 13"));
+    }
+
+    /** Returns the URL as the output shows it. */
+    private String shown() {
+        return url.replace("?full", "?hidden");
     }
 }
