@@ -27,7 +27,7 @@ public final class ReadBudget {
                                 + " bytes; select fewer objects or a later point; " + HeapShare.REMEDY));
     }
 
-    /** @throws HistoryException 503 if the bytes do not fit */
+    /** Reserves memory, or throws {@link HistoryException} 503 if the bytes do not fit. */
     public void charge(long bytes) {
         budget.charge(bytes);
         if (budget.spent() - checked >= Headroom.LARGE) {
