@@ -115,7 +115,12 @@ public record Advice(Situation situation) {
                                 + ". If that is impossible, see"
                                 + " docs/operate/failures/lost-quorum.md#errors-and-automation";
             case NO_LEADER ->
-                unlessRepairRequested("Wait for the election. If it does not end, read the servers' logs");
+                unlessRepairRequested(
+                        subjects.isEmpty()
+                                ? "Wait for the election. If it does not end, read the servers' logs"
+                                : "The election needs " + names
+                                        + ": check a stalled disk, and upgrade a server that runs 0.9.0. If that is"
+                                        + " impossible, see docs/operate/failures/lost-quorum.md");
             case LEADER_CANNOT_COMMIT ->
                 subjects.isEmpty()
                         ? "Check the servers' disks, and that large packets get through on their server port (8300)"

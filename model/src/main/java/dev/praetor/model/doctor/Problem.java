@@ -27,6 +27,7 @@ public enum Problem {
     QUORUM_LOST("leader", "fail"),
     /** The lost servers, or none if the cluster has gone on without this server. */
     RECOVERY_BLOCKED("leader", "fail"),
+    /** The responding voters that block the election, or none if it can succeed. */
     NO_LEADER("leader", "fail"),
     /** The voters that store no entries, or none if the others are a quorum. */
     LEADER_CANNOT_COMMIT("leader", "fail"),

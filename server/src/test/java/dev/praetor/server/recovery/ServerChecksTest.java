@@ -98,12 +98,12 @@ class ServerChecksTest {
         survey.add("a", removed).add("b", Surveys.position(1, 5, "b", "ab", ""));
         assertThat(leaderFix(removed)).startsWith("Wait for the election");
         survey.setVersion("a", "0.9.0 (commit 1c43a8ee)");
-        assertThat(observe(removed, false).getFirst().subjects()).containsExactly("a");
+        assertThat(leaderFix(removed)).startsWith("The election needs a:");
 
         RaftPosition stable = Surveys.position(1, 6, "ab", "", "");
         survey.reports.clear();
         survey.add("a", stable).add("b", stable, StorageReports.STALLED);
-        assertThat(observe(stable, false).getFirst().subjects()).containsExactly("b");
+        assertThat(leaderFix(stable)).startsWith("The election needs b:");
 
         survey.reports.removeLast();
         survey.add("b", Surveys.position(0, 0, "", "", ""));
