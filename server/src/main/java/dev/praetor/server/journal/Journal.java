@@ -36,6 +36,9 @@ public final class Journal implements CommitListener {
     /** While copying makes no progress for this long, reads of missing records fail with 410 instead of 503. */
     private static final Duration COPY_PATIENCE = Duration.ofMinutes(5);
 
+    /** While writes arrive, the free space is checked this often. Even a fast disk fills only a few megabytes meanwhile. */
+    private static final Duration DISK_CHECK_INTERVAL = Duration.ofMillis(20);
+
     private final HistorySettings settings;
     private final @Nullable JournalDirectory directory;
     private final Clock clock;
@@ -67,6 +70,9 @@ public final class Journal implements CommitListener {
     private volatile long progressNanos;
 
     @GuardedBy("this")
+    private long diskCheckedNanos;
+
+    @GuardedBy("this")
     private boolean closed;
 
     /** Opens the journal, in memory if the directory is null. Never fails. */
@@ -76,6 +82,7 @@ public final class Journal implements CommitListener {
         this.clock = clock;
         clockSteps = new StepDetector(clock);
         progressNanos = clock.nanoTime();
+        diskCheckedNanos = progressNanos;
         storage = new JournalStorage(settings, directory);
         writer().manifest
                 .steps
@@ -196,17 +203,38 @@ public final class Journal implements CommitListener {
             if (settings.enabled()) {
                 record(snapshot.index(), recording);
             }
+            boolean lowDisk = checkDisk(snapshot.index());
             writer().manifest.head = Math.max(writer().manifest.head, snapshot.index());
             excludeUnlessReplaying(snapshot.index());
             latestMillis = writer().manifest.millis;
             lastRecord = settings.enabled() ? writer().lastRecord : snapshot.index();
             state = snapshot;
-            needsMaintenance = epoch != epochBefore || writer().needsEviction();
+            needsMaintenance = lowDisk || epoch != epochBefore || writer().needsEviction();
         }
         if (needsMaintenance) {
             requestMaintenance();
         }
         followers.notifyEach();
+    }
+
+    /**
+     * Returns whether old records must be dropped for lack of space. A burst of writes can fill the disk between two
+     * periodic rounds of maintenance, and even while one drops records. The journal then moves to memory at once.
+     */
+    @GuardedBy("this")
+    private boolean checkDisk(@Unsigned long index) {
+        long now = clock.nanoTime();
+        if (directory == null || storage.isFallback() || now - diskCheckedNanos < DISK_CHECK_INTERVAL.toNanos()) {
+            return false;
+        }
+        diskCheckedNanos = now;
+        if (directory.freeBytes() >= JournalDirectory.RESERVE) {
+            return false;
+        }
+        if (directory.isInTheWay()) {
+            fallBack(index, new StoreException(JournalStorage.DISK_FULL, null));
+        }
+        return true;
     }
 
     /** Records steps of the local clock. Command times miss a step that is shorter than the pause between them. */

@@ -1,5 +1,6 @@
 package dev.praetor.server.journal;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -13,7 +14,14 @@ class JournalDirectory {
      * The free space, in bytes, below which the journal drops old records. A server exits if it cannot append to its
      * Raft log, which is usually on the same disk.
      */
-    static final long RESERVE = 64 << 20;
+    static final long RESERVE = 128 << 20;
+
+    /**
+     * The free space, in bytes, below which the journal gives up all its files. Dropping old records is too slow by then,
+     * and itself needs room for a compaction. The Raft log takes space in large steps: it preallocates its next file, and
+     * flushes up to three write buffers.
+     */
+    static final long LAST_RESERVE = 80 << 20;
 
     private final Path path;
 
@@ -36,6 +44,12 @@ class JournalDirectory {
             }
         }
         return Long.MAX_VALUE;
+    }
+
+    /** Returns whether the disk is about to fill up, and deleting the journal would make a difference. */
+    final boolean isInTheWay() {
+        File[] files = freeBytes() < LAST_RESERVE ? path.toFile().listFiles() : null;
+        return files != null && Stream.of(files).mapToLong(File::length).sum() > JournalWriter.MIN_BYTES;
     }
 
     /**

@@ -17,6 +17,8 @@ final class JournalStorage {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.history");
 
+    static final String DISK_FULL = "the disk is nearly full, and the Raft log needs the space";
+
     private final HistorySettings settings;
     private final @Nullable JournalDirectory directory;
     private JournalWriter writer;
@@ -36,7 +38,10 @@ final class JournalStorage {
         if (disk != null) {
             RocksStore store = null;
             try {
-                if (settings.enabled()) {
+                if (settings.enabled() && disk.isInTheWay()) {
+                    // Raft opens its log next, and needs room for that.
+                    warn(new StoreException(DISK_FULL, null));
+                } else if (settings.enabled()) {
                     store = disk.open();
                     JournalWriter opened =
                             newWriter(store, Objects.requireNonNullElseGet(store.manifest(), Manifest::new));
@@ -81,7 +86,9 @@ final class JournalStorage {
     boolean fallBack(@Unsigned long index, long nowMillis, Throwable failure) {
         if (!(writer.store instanceof MemoryStore)) {
             abandoned = writer.store;
-            if (failure instanceof StoreException && salvage()) {
+            boolean salvaged = failure instanceof StoreException && salvage();
+            abandoned.abandon();
+            if (salvaged) {
                 LOG.atWarn()
                         .addKeyValue("path", directory)
                         .addKeyValue("error", failure.getMessage())

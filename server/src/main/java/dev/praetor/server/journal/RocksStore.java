@@ -396,6 +396,24 @@ final class RocksStore implements SegmentStore {
         }
     }
 
+    @Override
+    public void abandon() {
+        try {
+            run(db -> {
+                try {
+                    db.setDBOptions(MutableDBOptions.builder()
+                            .setAvoidFlushDuringShutdown(true)
+                            .build());
+                } catch (RocksDBException notSaved) {
+                    // The option applies even if the disk has no room for the options file.
+                }
+                db.cancelAllBackgroundWork(false);
+            });
+        } catch (StoreException closed) {
+            // A closed store writes nothing.
+        }
+    }
+
     /** Closes the store as a crash would, losing what was not flushed. For tests. */
     void closeWithoutFlush() {
         run(db -> db.setDBOptions(

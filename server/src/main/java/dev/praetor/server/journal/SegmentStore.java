@@ -42,4 +42,7 @@ interface SegmentStore extends AutoCloseable {
 
     @Override
     void close();
+
+    /** Stops all writing to disk, because the store will only be closed and deleted. Does not block, and never fails. */
+    default void abandon() {}
 }

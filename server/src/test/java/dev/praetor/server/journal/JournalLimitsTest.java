@@ -17,7 +17,9 @@ import dev.praetor.state.modules.StateModules;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -178,6 +180,47 @@ class JournalLimitsTest {
             follower.freeBytes = Long.MAX_VALUE;
             follower.maintain();
             assertThat(positions(follower)).isEqualTo(positions(leader));
+        }
+    }
+
+    /** The values are random, because compression would keep the files small. */
+    private static long writeBurst(JournalFixture fixture) {
+        byte[] value = new byte[200_000];
+        Random random = new Random(1);
+        long last = 0;
+        for (int number = 0; number < 60; number++) {
+            random.nextBytes(value);
+            last = fixture.put("k", Base64.getEncoder().encodeToString(value));
+        }
+        fixture.journal().beforeSnapshot();
+        return last;
+    }
+
+    @Test
+    void aWriteOnAnAlmostFullDiskFreesTheJournalsSpaceWithoutWaitingForARound() {
+        try (JournalFixture fixture = new JournalFixture(ROOMY, directory)) {
+            writeBurst(fixture);
+            long newest = fixture.put("small", "1");
+            fixture.freeBytes = JournalDirectory.LAST_RESERVE - 1;
+
+            fixture.put("small", "2");
+
+            assertThat(directory).isEmptyDirectory();
+            assertThat(fixture.valueAt(newest, "small")).isEqualTo("1");
+        }
+    }
+
+    @Test
+    void aStartOnAFullDiskFreesTheJournalsSpaceBeforeRaftStarts() {
+        try (JournalFixture fixture = new JournalFixture(ROOMY, directory)) {
+            writeBurst(fixture);
+            fixture.stop();
+            fixture.freeBytes = 0;
+            fixture.pauseBackground();
+
+            fixture.restart(ROOMY, fixture.state());
+
+            assertThat(directory).isEmptyDirectory();
         }
     }
 }
