@@ -2,7 +2,6 @@ package dev.praetor.grpc.peering;
 
 import dev.praetor.base.Bytes;
 import dev.praetor.base.go.GoQuote;
-import dev.praetor.base.memory.Budget;
 import dev.praetor.base.memory.HeapShare;
 import dev.praetor.base.pki.Certificate;
 import dev.praetor.base.pki.PkiException;
@@ -51,6 +50,9 @@ final class ImportRules {
 
     private static final int MAX_INSTANCE_BYTES = 128 * 1024;
     private static final long MAX_SERVICE_BYTES = HeapShare.IMPORTED_SERVICE.bytes();
+    /** Bounds the time that a message full of tiny invalid instances takes. */
+    private static final int MAX_INVALID_INSTANCES = 10_000;
+
     private static final int MAX_CHECKS = 16;
     private static final int MAX_ROOTS = 256;
     private static final int MAX_SETTINGS_BYTES = 256 * 1024;
@@ -66,11 +68,13 @@ final class ImportRules {
     private ImportRules() {}
 
     /**
-     * Decodes a service one instance at a time, so that an oversized one is rejected before it fills the heap.
+     * Decodes a service one instance at a time, so that an oversized one is omitted before it fills the heap. Rejecting
+     * the whole service would keep its failed instances healthy.
      *
      * @param earlier an earlier version of the service, whose instances need no decoding
+     * @param peerRoom the bytes that the peer's limit leaves for this service
      */
-    static ReceivedService service(String name, byte[] resource, @Nullable ReceivedService earlier) {
+    static ReceivedService service(String name, byte[] resource, @Nullable ReceivedService earlier, long peerRoom) {
         require(
                 !name.isEmpty() && name.length() <= MAX_NAME_LENGTH,
                 "a service name must have 1 to " + MAX_NAME_LENGTH + " characters");
@@ -81,24 +85,36 @@ final class ImportRules {
                 "the suffix " + ImportedService.PROXY_SUFFIX + " must be lowercase");
         Map<Bytes, Instance> known = earlier == null ? Map.of() : earlier.byEncoding();
         List<Instance> instances = new ArrayList<>();
-        Budget size = new Budget(
-                MAX_SERVICE_BYTES,
-                () -> new BadMessageException(
-                        "the instances exceed the limit of " + MAX_SERVICE_BYTES + " bytes per service"));
+        long size = 0;
+        String omitted = "";
         MessageReader in = MeteredReader.of(resource);
+        int invalid = 0;
         for (int field = in.next(); field != 0; field = in.next()) {
-            if (field == 1) {
-                Bytes encoded = Bytes.wrap(in.bytes());
-                Instance instance = known.get(encoded);
-                if (instance == null) {
-                    instance = decode(name, encoded);
-                }
-                // A duplicate is dropped, but counts toward the limits.
-                size.charge(instance.bytes());
-                instances.add(instance);
+            if (field != 1) {
+                continue;
             }
+            Bytes encoded = Bytes.wrap(in.bytes());
+            Instance instance = known.get(encoded);
+            try {
+                instance = instance == null ? decode(name, encoded) : instance;
+            } catch (BadMessageException cause) {
+                omitted = String.valueOf(cause.getMessage());
+                if (++invalid == MAX_INVALID_INSTANCES) {
+                    break;
+                }
+                continue;
+            }
+            // A duplicate is dropped, but counts toward the limits.
+            if (size + instance.bytes() > Math.min(peerRoom, MAX_SERVICE_BYTES)) {
+                omitted = peerRoom < MAX_SERVICE_BYTES
+                        ? "the imported services exceed the limit of " + Importer.MAX_PEER_BYTES + " bytes per peer"
+                        : "the instances exceed the limit of " + MAX_SERVICE_BYTES + " bytes per service";
+                break;
+            }
+            size += instance.bytes();
+            instances.add(instance);
         }
-        return new ReceivedService(name, sortedAndDistinct(instances), size.spent());
+        return new ReceivedService(name, sortedAndDistinct(instances), size, omitted);
     }
 
     /** Keeps the first of several instances with the same node and ID. */

@@ -52,6 +52,7 @@ final class Importer {
     private @Nullable Set<String> listed;
 
     private List<String> names = List.of();
+    private String omitted = "";
 
     Importer(Peering peering, StateReader state) {
         this.peering = peering;
@@ -73,6 +74,7 @@ final class Importer {
     @Nullable
     Command command(StreamProto.Update update, StateSnapshot state, boolean settled) {
         byte[] resource = update.resource().value();
+        omitted = "";
         return switch (update.resourceUrl()) {
             case StreamProto.SERVICE_URL -> service(update.resourceId(), resource, state, settled);
             case StreamProto.LIST_URL -> list(ImportRules.names(resource), state, settled);
@@ -83,6 +85,11 @@ final class Importer {
                         settled);
             default -> addresses(ImportRules.addresses(resource), state, settled);
         };
+    }
+
+    /** Returns why the last {@link #command} left out some instances of its service, or an empty string. */
+    String omitted() {
+        return omitted;
     }
 
     /** Makes the next version of a resource a complete write, because this one was not stored. */
@@ -110,7 +117,9 @@ final class Importer {
     private @Nullable Command service(String name, byte[] resource, StateSnapshot state, boolean settled) {
         String key = Names.lower(name);
         ReceivedService earlier = recent.get(key);
-        ReceivedService received = ImportRules.service(name, resource, earlier);
+        long room = sizes.getOrDefault(key, 0L) + Math.max(0, MAX_PEER_BYTES - totalBytes);
+        ReceivedService received = ImportRules.service(name, resource, earlier, room);
+        omitted = received.omitted();
         boolean exists = sizes.containsKey(key);
         if (received.instances().isEmpty() && !exists) {
             return null;
@@ -139,18 +148,13 @@ final class Importer {
         return new Command(PeeringStateModule.SYNC, command);
     }
 
-    /** Checks the export list and the peer's limits, and records the service's new size. */
+    /** Checks the export list and the number of services, and records the service's new size. */
     private void admit(String key, long size) {
         ImportRules.require(isListed(key), "the service is not on the list of exported services");
         // Each service has up to two rows: its instances and its mesh endpoints.
         ImportRules.require(
                 sizes.size() < 2 * ImportRules.MAX_SERVICES || sizes.containsKey(key),
                 "a peer may export at most " + ImportRules.MAX_SERVICES + " services");
-        long growth = size - sizes.getOrDefault(key, 0L);
-        if (growth > 0 && totalBytes + growth > MAX_PEER_BYTES) {
-            throw new BadMessageException(
-                    "the imported services exceed the limit of " + MAX_PEER_BYTES + " bytes per peer");
-        }
         resize(key, size);
     }
 

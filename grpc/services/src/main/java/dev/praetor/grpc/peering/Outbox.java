@@ -1,5 +1,7 @@
 package dev.praetor.grpc.peering;
 
+import dev.praetor.base.protobuf.MessageReader;
+import dev.praetor.base.protobuf.MessageWriter;
 import dev.praetor.grpc.peering.StreamProto.Envelope;
 import dev.praetor.model.peering.ImportedService;
 import dev.praetor.server.failing.Failures;
@@ -161,16 +163,34 @@ final class Outbox {
         return false;
     }
 
+    /** Returns the instances of a service that fit into a message, so that the peer still learns of their failures. */
+    private static byte[] fitting(byte[] service) {
+        MessageWriter kept = new MessageWriter();
+        MessageReader in = new MessageReader(service, _ -> {});
+        while (in.next() != 0) {
+            int before = kept.size();
+            if (kept.bytes(1, in.bytes()).size() > MAX_RESOURCE_BYTES) {
+                kept.truncate(before);
+            }
+        }
+        return kept.toByteArray();
+    }
+
     /** An oversized message would end the stream, and with it the updates of all other services. */
-    private void write(String url, String id, byte[] resource, ByteArrayOutputStream batch) {
-        if (resource.length > MAX_RESOURCE_BYTES) {
+    private void write(String url, String id, byte[] whole, ByteArrayOutputStream batch) {
+        byte[] resource = whole;
+        if (whole.length <= MAX_RESOURCE_BYTES) {
+            oversized.remove(id);
+        } else {
             oversized.failed(
                     id,
                     Subject.peeredService(peer, id),
-                    "its " + resource.length + " bytes exceed the message size limit of " + MAX_RESOURCE_BYTES);
-            return;
+                    "its " + whole.length + " bytes exceed the message size limit of " + MAX_RESOURCE_BYTES);
+            if (!url.equals(StreamProto.SERVICE_URL)) {
+                return;
+            }
+            resource = fitting(whole);
         }
-        oversized.remove(id);
         nonce++;
         StreamProto.Update update = new StreamProto.Update(
                 HexFormat.of().toHexDigits(nonce), url, id, new StreamProto.Any(url, resource), StreamProto.UPSERT);

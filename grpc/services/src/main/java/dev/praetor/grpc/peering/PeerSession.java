@@ -268,27 +268,20 @@ final class PeerSession {
         try {
             command = resources.command(update, leader.state(), proposals == 0);
         } catch (BadMessageException invalid) {
-            if (resources.expects(update)) {
-                unstored.rejected(update, String.valueOf(invalid.getMessage()));
-            }
-            if (!isNew) {
-                return;
-            }
-            reject(
-                    update,
-                    Code.INTERNAL,
-                    "upsert error, ResourceURL: " + GoQuote.quote(update.resourceUrl()) + ", ResourceID: "
-                            + GoQuote.quote(Excerpt.of(update.resourceId(), MAX_ERROR_LENGTH / 4)) + ": "
-                            + invalid.getMessage());
+            unstored.rejected(update);
+            reportUpsert(update, String.valueOf(invalid.getMessage()), isNew);
             return;
         }
+        String omitted = resources.omitted();
         if (update.resourceUrl().equals(StreamProto.LIST_URL)) {
             activity.imported = resources.names();
             unstored.retainServices(resources.names());
         }
         Ack ack = new Ack("", update.nonce(), update.resourceUrl(), null);
         Runnable stored = () -> {
-            if (isNew) {
+            if (!omitted.isEmpty()) {
+                reportUpsert(update, omitted + "; the other instances are up to date", isNew);
+            } else if (isNew) {
                 acknowledge(ack);
             }
             if (ack.resourceUrl().equals(StreamProto.BUNDLE_URL)) {
@@ -312,6 +305,20 @@ final class PeerSession {
                 resources.failed(update, leader.state());
             }
         });
+    }
+
+    /** Tells the operator of a resource that was not stored in full, and the peer too unless this is a retry. */
+    private void reportUpsert(StreamProto.Update update, String error, boolean isNew) {
+        if (Objects.requireNonNull(importer).expects(update)) {
+            unstored.report(update, error);
+        }
+        if (isNew) {
+            reject(
+                    update,
+                    Code.INTERNAL,
+                    "upsert error, ResourceURL: " + GoQuote.quote(update.resourceUrl()) + ", ResourceID: "
+                            + GoQuote.quote(Excerpt.of(update.resourceId(), MAX_ERROR_LENGTH / 4)) + ": " + error);
+        }
     }
 
     private static Status storeFailure(String error) {

@@ -15,8 +15,9 @@ import java.util.Map;
  *
  * @param instances sorted by node and ID, without duplicates
  * @param bytes the estimated heap that the service takes on every server
+ * @param omitted why an instance was left out, or empty
  */
-record ReceivedService(String name, List<Instance> instances, long bytes) {
+record ReceivedService(String name, List<Instance> instances, long bytes, String omitted) {
 
     /** The heap that an {@link Instance} takes besides its two versions. */
     private static final int INSTANCE_OVERHEAD = 80;

@@ -109,8 +109,12 @@ final class UnstoredResources {
     }
 
     /** Records a resource that is invalid or exceeds a limit. Only a new version from the peer can succeed. */
-    void rejected(StreamProto.Update update, String error) {
+    void rejected(StreamProto.Update update) {
         drop(keyOf(update));
+    }
+
+    /** Reports a problem with a resource until a later version is stored. */
+    void report(StreamProto.Update update, String error) {
         failures.failed(keyOf(update), subject(update), error);
     }
 

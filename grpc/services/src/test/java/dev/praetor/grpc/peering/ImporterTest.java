@@ -140,12 +140,13 @@ class ImporterTest {
     }
 
     @Test
-    void rejectsInstancesOfAnotherNameOrKind() {
-        assertThatThrownBy(() -> service("db", instance("n1", web())))
-                .hasMessageContaining("belongs to the service \"web\"");
-        assertThatThrownBy(() -> service("web", instance("n1", web().kind("mesh-gateway"))))
-                .hasMessageContaining("wrong kind");
-        assertThatThrownBy(() -> service("web", instance("", web()))).hasMessageContaining("needs a node");
+    void omitsInstancesOfAnotherNameOrKind() {
+        assertThat(service("db", instance("n1", web()))).isNull();
+        assertThat(importer.omitted()).contains("belongs to the service \"web\"");
+        assertThat(service("web", instance("n1", web().kind("mesh-gateway")))).isNull();
+        assertThat(importer.omitted()).contains("wrong kind");
+        assertThat(service("web", instance("", web()))).isNull();
+        assertThat(importer.omitted()).contains("needs a node");
     }
 
     @Test
@@ -158,10 +159,14 @@ class ImporterTest {
                 .mapToObj(node -> instance("n" + node, web().tags(tags)))
                 .toArray(CheckServiceNode[]::new);
 
-        assertThatThrownBy(() -> service("web", many)).hasMessageContaining("bytes per service");
-        assertThatThrownBy(() -> IntStream.range(0, 10)
-                        .forEach(number -> service("s" + number, tenInstances.apply("s" + number))))
-                .hasMessageContaining(Importer.MAX_PEER_BYTES + " bytes per peer");
+        apply(service("web", many));
+        assertThat(importer.omitted()).contains("bytes per service");
+        assertThat(imported()).hasSizeBetween(1, 19);
+        List<Command> commands = IntStream.range(0, 10)
+                .mapToObj(number -> service("s" + number, tenInstances.apply("s" + number)))
+                .toList();
+        assertThat(importer.omitted()).contains(Importer.MAX_PEER_BYTES + " bytes per peer");
+        assertThat(commands.getLast()).isNull();
     }
 
     @Test

@@ -1,7 +1,6 @@
 package dev.praetor.grpc.peering;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.praetor.build.SeedSource;
 import dev.praetor.model.catalog.CheckServiceNode;
@@ -135,15 +134,17 @@ class InstanceChangesTest {
     }
 
     @Test
-    void aRejectedVersionIsNotTheBaseOfTheNextChange() {
+    void anInvalidInstanceDoesNotHoldBackTheChangesOfOthers() {
         List<CheckServiceNode> instances = remembered(5);
         instances.set(0, instance("n0", "web", "critical"));
         List<CheckServiceNode> invalid = new ArrayList<>(instances);
         invalid.add(instance("", "web", "passing"));
-        assertThatThrownBy(() -> receive(invalid)).hasMessageContaining("needs a node");
+        server.apply(receive(invalid));
+        assertThat(importer.omitted()).contains("needs a node");
 
-        server.apply(receive(instances));
+        assertThat(receive(instances)).isNull();
 
+        assertThat(importer.omitted()).isEmpty();
         assertThat(server.imported().getFirst().checks().getFirst().status()).isEqualTo("critical");
     }
 
@@ -227,7 +228,7 @@ class InstanceChangesTest {
 
     @Test
     void rememberedServicesAreBoundedInBytes() {
-        ReceivedService small = ImportRules.service("web", encode(passing(2)), null);
+        ReceivedService small = ImportRules.service("web", encode(passing(2)), null, Long.MAX_VALUE);
         RecentServices recent = new RecentServices(2 * small.retainedBytes());
 
         List.of("a", "b", "a", "c").forEach(key -> recent.put(key, small));
@@ -235,9 +236,34 @@ class InstanceChangesTest {
                 .filteredOn(key -> recent.get(key) != null)
                 .containsExactly("a", "c");
 
-        recent.put("c", ImportRules.service("web", encode(passing(5)), null));
+        recent.put("c", ImportRules.service("web", encode(passing(5)), null, Long.MAX_VALUE));
         assertThat(List.of("a", "b", "c"))
                 .filteredOn(key -> recent.get(key) != null)
                 .containsExactly("a");
+    }
+
+    @Test
+    void anOversizedInstanceIsMissingButFreezesNoOther() {
+        remembered(2);
+        CheckServiceNode large = instance("n2", "x".repeat(200_000), "passing");
+
+        server.apply(receive(List.of(large, instance("n0", "web", "critical"))));
+
+        assertThat(importer.omitted()).contains("an instance exceeds the limit");
+        assertThat(server.imported())
+                .extracting(found ->
+                        found.node().node() + " " + found.checks().getFirst().status())
+                .containsExactly("n0 critical");
+    }
+
+    @Test
+    void aServiceBeyondThePeersLimitKeepsTheInstancesThatFit() {
+        long room = ImportRules.service("web", encode(passing(2)), null, Long.MAX_VALUE)
+                .bytes();
+
+        ReceivedService received = ImportRules.service("web", encode(passing(5)), null, room);
+
+        assertThat(received.instances()).hasSize(2);
+        assertThat(received.omitted()).contains("bytes per peer");
     }
 }

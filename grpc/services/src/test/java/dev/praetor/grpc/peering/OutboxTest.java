@@ -2,6 +2,7 @@ package dev.praetor.grpc.peering;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.base.protobuf.MessageWriter;
 import dev.praetor.base.time.ManualClock;
 import dev.praetor.server.failing.FailingEntries;
 import java.nio.ByteBuffer;
@@ -43,9 +44,20 @@ class OutboxTest {
     void anOversizedServiceIsNamedAndHoldsUpNoOther() {
         outbox.subscribe(StreamProto.SERVICE_URL);
         outbox.offer(offer("api", "web"));
-        outbox.update("api", new byte[Outbox.MAX_RESOURCE_BYTES + 1]);
+        byte[] failed = {1, 2, 3};
+        outbox.update(
+                "api",
+                new MessageWriter()
+                        .bytes(1, new byte[Outbox.MAX_RESOURCE_BYTES])
+                        .bytes(1, failed)
+                        .toByteArray());
 
-        assertThat(sent()).extracting(StreamProto.Update::resourceId).containsExactly("web");
+        List<StreamProto.Update> sent = sent();
+        assertThat(sent).extracting(StreamProto.Update::resourceId).containsExactlyInAnyOrder("api", "web");
+        assertThat(sent)
+                .filteredOn(update -> update.resourceId().equals("api"))
+                .extracting(update -> update.resource().value())
+                .containsExactly(new MessageWriter().bytes(1, failed).toByteArray());
         assertThat(outbox.hasNext()).isFalse();
         clock.advance(Duration.ofSeconds(5));
         assertThat(failing.lasting())
