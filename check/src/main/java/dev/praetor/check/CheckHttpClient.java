@@ -17,11 +17,28 @@ record CheckHttpClient(Dialer dialer, HttpCaller.Call call, int prefixBytes, Dea
 
     private static final Set<String> REPEATABLE = Set.of("GET", "HEAD");
 
+    /** The time ran out after the headers. */
+    static final class IncompleteBodyException extends IOException {
+        private static final long serialVersionUID = 1;
+    }
+
+    /**
+     * Fails if the time runs out before the declared body has arrived, because the application is then stuck. A body
+     * without a length may be an endless stream, and shell scripts often declare a wrong length before they close.
+     */
+    CheckHttpResponse fetch(WebRequest request) throws IOException {
+        CheckHttpResponse response = send(request);
+        if (response.cutShort() && deadline.isExpired()) {
+            throw new IncompleteBodyException();
+        }
+        return response;
+    }
+
     /**
      * Repeats a read over HTTP/1.1 if HTTP/2 fails. HTTP/1.1 allows far larger headers, because those can be skipped as
      * they arrive, whereas HTTP/2 decodes them in memory.
      */
-    CheckHttpResponse fetch(WebRequest request) throws IOException {
+    private CheckHttpResponse send(WebRequest request) throws IOException {
         WebConnection connection = open(request, "http/1.1", "h2");
         try {
             return CheckHttpResponse.fetch(connection, request, call.outputMaximum(), prefixBytes);

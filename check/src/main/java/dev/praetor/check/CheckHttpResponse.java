@@ -18,9 +18,16 @@ import org.jspecify.annotations.Nullable;
  * @param body the tail of the body
  * @param output the same tail, preceded by a line with the total size if it was truncated
  * @param prefix the start of the body
+ * @param cutShort whether the body is shorter than its declared length
  */
 record CheckHttpResponse(
-        int code, String status, @Nullable String location, String body, String output, String prefix) {
+        int code,
+        String status,
+        @Nullable String location,
+        String body,
+        String output,
+        String prefix,
+        boolean cutShort) {
 
     static final int MAX_LINE_BYTES = 32 * 1024;
 
@@ -46,22 +53,26 @@ record CheckHttpResponse(
                         data -> prefix.write(data, 0, data.length),
                         http2.in(),
                         http2.out());
-                return of(head.code(), head.status(), head.location(), body, prefix);
+                return of(head.code(), head.status(), head.location(), body, prefix, head.cutShort());
             }
         }
         OpenResponse response = connection.send(request, LIMITS);
         ResponseHead head = response.head();
+        boolean cutShort = false;
         try {
             if (!request.method().equals("HEAD")) {
                 response.copyBody(prefix, Long.MAX_VALUE);
             }
         } catch (IOException ignored) {
             // As in Consul, report the status with the output read so far.
+            cutShort = head.headers().containsKey("content-length") && !head.isChunked();
         }
-        return of(head.code(), head.status(), head.headers().get("location"), body, prefix);
+        return of(head.code(), head.status(), head.headers().get("location"), body, prefix, cutShort);
     }
 
-    private static CheckHttpResponse of(int code, String status, @Nullable String location, Tail body, Prefix prefix) {
-        return new CheckHttpResponse(code, status, location, body.text(), Output.formatTail(body), prefix.text());
+    private static CheckHttpResponse of(
+            int code, String status, @Nullable String location, Tail body, Prefix prefix, boolean cutShort) {
+        return new CheckHttpResponse(
+                code, status, location, body.text(), Output.formatTail(body), prefix.text(), cutShort);
     }
 }

@@ -107,7 +107,10 @@ public final class HttpCaller {
             return failed(method, displayUrl, "stopped after " + WebRequest.MAX_REDIRECTS + " redirects");
         } catch (IOException cause) {
             String reason = deadline.isExpired()
-                    ? "context deadline exceeded (Client.Timeout exceeded while awaiting headers)"
+                    ? "context deadline exceeded (Client.Timeout exceeded while "
+                            + (cause instanceof CheckHttpClient.IncompleteBodyException
+                                    ? "reading body)"
+                                    : "awaiting headers)")
                     : display.reason(cause, displayUrl);
             return failed(method, displayUrl, reason);
         }

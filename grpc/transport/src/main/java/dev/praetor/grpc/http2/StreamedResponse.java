@@ -15,6 +15,7 @@ final class StreamedResponse implements Http2Client.StreamListener {
 
     private final Consumer<byte[]> sink;
     private @Nullable Http2Head head;
+    private boolean hasLength;
     private boolean done;
     private String error = "http2: the stream ended without a valid response";
 
@@ -35,7 +36,7 @@ final class StreamedResponse implements Http2Client.StreamListener {
         if (head == null) {
             throw failure.get();
         }
-        return head;
+        return new Http2Head(head.code(), head.status(), head.location(), hasLength && !done);
     }
 
     @Override
@@ -60,8 +61,9 @@ final class StreamedResponse implements Http2Client.StreamListener {
                 code + " " + (reason.endsWith(")") ? "" : reason),
                 location == null
                         ? null
-                        : new String(
-                                location.toString().getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8));
+                        : new String(location.toString().getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8),
+                false);
+        hasLength = headers.contains("content-length");
     }
 
     @Override
