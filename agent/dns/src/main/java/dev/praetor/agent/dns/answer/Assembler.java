@@ -63,7 +63,7 @@ public final class Assembler {
         for (int i = expected; i < total; i++) {
             length -= template.answerLength(order[i]);
         }
-        boolean fits = expected <= 1 || length <= limits.bytes() - SPARE_BYTES;
+        boolean fits = length <= limits.bytes() - (expected <= 1 ? 0 : SPARE_BYTES);
         if (expected <= answerLimit(template, limits) && fits) {
             return length > MAX_BYTES ? 0 : writeComplete(template, query, edns, options, expected, length);
         }
@@ -147,7 +147,9 @@ public final class Assembler {
                     ? template.answerUncompressedLength(answer)
                             + (added ? template.additionalUncompressedLength(template.glue(answer)) : 0)
                     : template.answerLength(answer) + (added ? glueLength(template, answer, start) : 0);
-            if (fitting > 0 && length + addedBytes > limits.bytes() - SPARE_BYTES) {
+            if (fitting > 0
+                    ? length + addedBytes > limits.bytes() - SPARE_BYTES
+                    : !fitsAlone(template, answer, length, limits)) {
                 break;
             }
             length += addedBytes;
@@ -167,12 +169,18 @@ public final class Assembler {
             }
         }
         boolean brokenChain = fitting < Math.min(retained, template.chainLength());
-        boolean truncated = brokenChain || (options.truncationFlag() && fitting < expected);
+        boolean truncated =
+                brokenChain || (fitting == 0 && retained > 0) || (options.truncationFlag() && fitting < expected);
         writeHeader(template, query, options, truncated ? Flags.TRUNCATED : 0);
         putShort(6, fitting);
         putShort(8, template.authorities());
         putShort(10, glue);
         return end;
+    }
+
+    private boolean fitsAlone(Template template, int answer, int length, Limits limits) {
+        int glue = template.glue(answer) < 0 ? 0 : glueLength(template, answer, template.questionEnd());
+        return length + template.answerLength(answer) + glue <= limits.bytes();
     }
 
     /** Returns whether an answer's target has a glue record that has not been added yet, and marks it as added. */

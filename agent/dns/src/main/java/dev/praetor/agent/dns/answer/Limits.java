@@ -7,7 +7,7 @@ import dev.praetor.agent.dns.message.RecordTypes;
 /**
  * The size limits of a response (semantics.md 10.8).
  *
- * @param bytes the message size limit, of which eight bytes stay unused; does not apply to a single answer
+ * @param bytes the message size limit, of which eight bytes stay unused unless there is a single answer
  * @param answers the maximum number of answer records; the rest are truncated
  * @param addressLimit the maximum number of addresses to select, which does not count as truncation; 0 for all
  * @param uncompressed whether a response with too many records is measured without compression

@@ -130,4 +130,33 @@ final class UnusualResponsesTest {
     private static String authority(TestDns dns, String name) throws Exception {
         return TestDns.records(dns.queryTcp(name, Type.A), Section.AUTHORITY).getFirst();
     }
+
+    /** Consul sends these in full, which RFC 1035 section 4.2.1 forbids. */
+    @Test
+    void aSingleAnswerRespectsTheUdpLimit() throws Exception {
+        try (TestDns dns = TestDns.with("{}")) {
+            Map<String, String> meta = Map.of("k", "v".repeat(510));
+            Node node = new NodeBuilder()
+                    .node("alpha")
+                    .address("10.1.0.1")
+                    .datacenter("dc1")
+                    .meta(meta)
+                    .build();
+            dns.catalog.put(node);
+            dns.catalog.add("web", node, "", 80);
+
+            Message service = dns.queryUdp("web.service.consul", Type.SRV);
+            assertThat(service.numBytes()).isLessThanOrEqualTo(512);
+            assertThat(service.getSection(Section.ANSWER)).hasSize(1);
+            assertThat(TestDns.records(service, Section.ADDITIONAL))
+                    .containsExactly("alpha.node.dc1.consul. 0 A 10.1.0.1");
+            assertThat(service.getHeader().getFlag(Flags.TC)).isFalse();
+
+            Message text = dns.queryUdp("alpha.node.consul", Type.TXT);
+            assertThat(text.numBytes()).isLessThanOrEqualTo(512);
+            assertThat(text.getHeader().getFlag(Flags.TC)).isTrue();
+            assertThat(dns.queryTcp("alpha.node.consul", Type.TXT).getSection(Section.ANSWER))
+                    .hasSize(1);
+        }
+    }
 }
