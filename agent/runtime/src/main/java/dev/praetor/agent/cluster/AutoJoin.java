@@ -11,6 +11,7 @@ import dev.praetor.gossip.cluster.LoggedJoin;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
@@ -20,13 +21,29 @@ import java.util.function.UnaryOperator;
  * @param resolve replaces provider entries with addresses; may block
  * @param join joins addresses
  */
-record AutoJoin(UnaryOperator<List<String>> resolve, Function<List<String>, Reply<Integer>> join)
-        implements Function<List<String>, Reply<Integer>> {
+record AutoJoin(
+        UnaryOperator<List<String>> resolve, Function<List<String>, Reply<Integer>> join, BooleanSupplier isolated)
+        implements RetryJoin.Joiner {
 
     /** Joins a pool. The cluster, {@code LAN} or {@code WAN}, appears in the log. */
     static AutoJoin of(String cluster, Pool pool, Timers timers) {
         return new AutoJoin(
-                entries -> new Discovery(cluster, timers).resolve(entries), new LoggedJoin(cluster, pool)::join);
+                entries -> new Discovery(cluster, timers).resolve(entries),
+                new LoggedJoin(cluster, pool)::join,
+                () -> isIsolated(pool, cluster.equals("WAN")));
+    }
+
+    /** A LAN join looks for another agent, and a WAN join for another datacenter. */
+    private static boolean isIsolated(Pool pool, boolean wan) {
+        String datacenter = pool.self().tag("dc");
+        return wan
+                ? pool.members().stream().allMatch(member -> member.tag("dc").equals(datacenter))
+                : pool.aliveMembers() <= 1;
+    }
+
+    @Override
+    public boolean isIsolated() {
+        return isolated.getAsBoolean();
     }
 
     @Override

@@ -34,8 +34,18 @@ public final class RetryJoin {
      */
     public record Plan(String cluster, List<String> addresses, Duration interval, int maxAttempts) {}
 
+    /** Joins a pool, and returns how many of the addresses were reached. */
+    @FunctionalInterface
+    public interface Joiner extends Function<List<String>, Reply<Integer>> {
+
+        /** Returns whether the pool lacks the members that a join is meant to find. */
+        default boolean isIsolated() {
+            return false;
+        }
+    }
+
     private final Plan plan;
-    private final Function<List<String>, Reply<Integer>> join;
+    private final Joiner join;
     private final Timers timers;
     private final Runnable attempted;
     private final Consumer<String> exhausted;
@@ -56,12 +66,7 @@ public final class RetryJoin {
      * @param attempted runs once, after the first attempt succeeds or fails
      * @param exhausted receives the reason when the retries run out; the agent then exits with code 1
      */
-    public RetryJoin(
-            Plan plan,
-            Function<List<String>, Reply<Integer>> join,
-            Timers timers,
-            Runnable attempted,
-            Consumer<String> exhausted) {
+    public RetryJoin(Plan plan, Joiner join, Timers timers, Runnable attempted, Consumer<String> exhausted) {
         this.plan = plan;
         this.join = join;
         this.timers = timers;
@@ -105,21 +110,40 @@ public final class RetryJoin {
         }
         join.apply(plan.addresses()).whenDone(outcome -> {
             switch (outcome) {
-                case Outcome.Success<Integer>(Integer reached) -> succeeded(reached);
+                case Outcome.Success<Integer>(Integer reached) -> joined(reached);
                 case Outcome.Failure<Integer>(Throwable cause) -> failed(String.valueOf(cause.getMessage()));
             }
         });
     }
 
+    /**
+     * A list that all agents share includes this one, and on the WAN its own datacenter. Reaching only those is a success,
+     * because the agent may be the first to start. But the other addresses are still tried.
+     */
+    private void joined(int reached) {
+        if (reached >= plan.addresses().size() || !join.isIsolated()) {
+            succeeded(reached);
+            return;
+        }
+        logSuccess(reached);
+        reportAttempt();
+        reportJoined();
+        retryLater();
+    }
+
     /** Like {@link #complete}, but also logs the success once, because scripts wait for that line. */
     void succeeded(int reached) {
+        logSuccess(reached);
+        complete();
+    }
+
+    private void logSuccess(int reached) {
         if (!plan.addresses().isEmpty() && !hasSucceeded.getAndSet(true)) {
             LOG.atInfo()
                     .addKeyValue("cluster", plan.cluster())
                     .addKeyValue("num_agents", reached)
                     .log("Join cluster completed. Synced with initial agents");
         }
-        complete();
     }
 
     private void failed(String reason) {
@@ -128,7 +152,7 @@ public final class RetryJoin {
         if (isStopped()) {
             return;
         }
-        if (plan.maxAttempts() > 0 && attempts > plan.maxAttempts()) {
+        if (!hasSucceeded.get() && plan.maxAttempts() > 0 && attempts > plan.maxAttempts()) {
             String message = "agent: max join " + plan.cluster() + " retry exhausted, exiting";
             LOG.atError().addKeyValue("error", message).log("Retry join failed");
             exhausted.accept(message);

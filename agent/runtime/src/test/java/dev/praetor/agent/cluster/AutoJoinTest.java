@@ -23,10 +23,13 @@ class AutoJoinTest {
         Queue<List<String>> results = new ConcurrentLinkedQueue<>(List.of(List.of(), List.of("old"), List.of("new")));
         List<List<String>> dialed = new CopyOnWriteArrayList<>();
         AtomicBoolean joined = new AtomicBoolean();
-        AutoJoin join = new AutoJoin(_ -> results.remove(), addresses -> {
-            dialed.add(addresses);
-            return addresses.contains("new") ? Reply.of(1) : Reply.failed(new IOException("refused"));
-        });
+        AutoJoin join = new AutoJoin(
+                _ -> results.remove(),
+                addresses -> {
+                    dialed.add(addresses);
+                    return addresses.contains("new") ? Reply.of(1) : Reply.failed(new IOException("refused"));
+                },
+                () -> false);
 
         new RetryJoin(
                         new RetryJoin.Plan("LAN", List.of("provider=k8s"), Duration.ofSeconds(30), 0),

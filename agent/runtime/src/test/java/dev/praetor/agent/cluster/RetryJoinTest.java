@@ -21,14 +21,18 @@ class RetryJoinTest {
     private int attempted;
     private int joined;
     private boolean reachable;
+    private boolean isolated;
 
     private RetryJoin retry(int max, String... addresses) {
         return new RetryJoin(
                 new RetryJoin.Plan("LAN", List.of(addresses), Duration.ofSeconds(30), max),
-                requested -> {
-                    joins.add(requested);
-                    return reachable ? Reply.of(1) : Reply.failed(new PoolException("nobody"));
-                },
+                new AutoJoin(
+                        entries -> entries,
+                        requested -> {
+                            joins.add(requested);
+                            return reachable ? Reply.of(1) : Reply.failed(new PoolException("nobody"));
+                        },
+                        () -> isolated),
                 timers,
                 () -> attempted++,
                 fatalErrors::add);
@@ -127,5 +131,29 @@ class RetryJoinTest {
         retry.stop();
         timers.advance(Duration.ofMinutes(10));
         assertThat(joins).hasSize(1);
+    }
+
+    @Test
+    void keepsTryingTheOtherAddressesWhileItHasReachedOnlyItself() {
+        reachable = true;
+        isolated = true;
+        retry(1, "self", "other").start(() -> joined++);
+        assertThat(joined).isEqualTo(1);
+        timers.advance(Duration.ofSeconds(90));
+        assertThat(joins).hasSize(4);
+
+        isolated = false;
+        timers.advance(Duration.ofMinutes(10));
+        assertThat(joins).hasSize(5);
+        assertThat(joined).isEqualTo(1);
+        assertThat(fatalErrors).isEmpty();
+    }
+
+    @Test
+    void listWithOnlyItselfIsDone() {
+        reachable = true;
+        isolated = true;
+        retry(0, "self").start(() -> joined++);
+        assertThat(timers.waiting()).isZero();
     }
 }
