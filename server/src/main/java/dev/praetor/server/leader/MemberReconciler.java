@@ -32,6 +32,7 @@ import dev.praetor.state.command.Command;
 import dev.praetor.state.command.CommandType;
 import dev.praetor.state.join.JoinTables;
 import dev.praetor.state.modules.MessageType;
+import dev.praetor.state.session.ListNodeSessions;
 import dev.praetor.state.table.Names;
 import java.time.Duration;
 import java.util.HashMap;
@@ -65,6 +66,7 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server");
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
+    private static final Duration MARK_DELAY = Duration.ofSeconds(3);
     /** A full pass lets the leader's other tasks run after this many members. */
     private static final int MEMBERS_PER_STEP = 500;
 
@@ -562,11 +564,43 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
             return;
         }
         if (!server) {
-            deregister(name, reason, done);
+            deregisterUnlessLost(name, reason, done);
             return;
         }
         Runnable approved = reason.equals("left") ? () -> executor.execute(() -> markAsLeft(name)) : () -> {};
-        peers.onLeave(id, approved, () -> executor.execute(() -> deregister(name, reason, done)));
+        peers.onLeave(id, approved, () -> executor.execute(() -> deregisterUnlessLost(name, reason, done)));
+    }
+
+    private void deregisterUnlessLost(String name, String reason, Consumer<Boolean> done) {
+        if (!reason.equals("left") || !isFailedServerWithSessions(name)) {
+            deregister(name, reason, done);
+            return;
+        }
+        // Only autopilot's mark tells a loss from an operator's removal, and gossip can be faster than its write.
+        timers.schedule(
+                MARK_DELAY,
+                () -> executor.execute(() -> {
+                    Member member = find(name);
+                    if ((member != null && member.status() != MemberStatus.LEFT)
+                            || ServerMark.isLost(consensus.snapshot(), name)) {
+                        done.accept(true);
+                    } else {
+                        deregister(name, reason, done);
+                    }
+                }));
+    }
+
+    /**
+     * Autopilot marks a failed server as left, but its sessions without {@code serfHealth} must outlive a failure as on
+     * any other node. So the node stays, as failed, until a later pass finds that they have ended.
+     */
+    private boolean isFailedServerWithSessions(String name) {
+        StateSnapshot state = consensus.snapshot();
+        HealthCheck health = CatalogReads.check(state, name, HealthCheck.SERF_HEALTH);
+        return health != null
+                && health.status().equals(HealthCheck.CRITICAL)
+                && CatalogReads.service(state, name, "consul") != null
+                && !new ListNodeSessions(name).run(state).value().isEmpty();
     }
 
     private void markAsLeft(String name) {

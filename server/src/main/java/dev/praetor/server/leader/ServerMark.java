@@ -37,6 +37,11 @@ public enum ServerMark {
         return !name.isEmpty() && (JoinTables.node(state, name) != null) == (this == LEFT);
     }
 
+    /** Returns whether a server that is no longer a peer has failed, as opposed to having been retired. */
+    static boolean isLost(StateReader state, String name) {
+        return LOST.appliesTo(state, name) ? LOST.isSet(state, name) : !LEFT.isSet(state, name);
+    }
+
     public List<String> names(StateReader state) {
         return SystemMetadata.withPrefix(state, prefix).stream()
                 .map(SystemMetadataEntry::value)

@@ -30,6 +30,7 @@ import dev.praetor.state.catalog.ServiceInstance;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.join.JoinStateModule;
 import dev.praetor.state.modules.MessageType;
+import dev.praetor.state.session.GetSession;
 import dev.praetor.state.session.ListSessions;
 import java.time.Duration;
 import java.time.Instant;
@@ -547,6 +548,36 @@ class MemberReconcilerTest {
             assertThat(node(second, "web-1")).isNull();
             assertThat(serfHealth(second, "server-0").status()).isEqualTo("critical");
             assertThat(second.node.consensus().leadership().leading()).isTrue();
+        }
+    }
+
+    @Test
+    void sessionWithoutChecksOutlivesItsServer() {
+        try (TestCluster three = new TestCluster(3)) {
+            TestServer server = three.start(0);
+            three.start(1);
+            TestServer lost = three.start(2);
+            server.advance(TestCluster.ELECTION.plusSeconds(30));
+            String id = server.call(
+                    SessionMethods.APPLY,
+                    new SessionRequest(
+                            "", "create", new SessionBuilder().node("server-2").build(), TestServer.NO_TOKEN));
+
+            lost.close();
+            three.gossip.failed("server-2");
+            server.advance(Duration.ofMinutes(3));
+            assertThat(server.node.consensus().members()).hasSize(2);
+            assertThat(ServerMark.LOST.isSet(server.node.consensus().snapshot(), "server-2"))
+                    .isTrue();
+            assertThat(GetSession.find(server.node.consensus().snapshot(), id)).isNotNull();
+            assertThat(serfHealth(server, "server-2").status()).isEqualTo("critical");
+
+            server.call(
+                    SessionMethods.APPLY,
+                    new SessionRequest(
+                            "", "destroy", new SessionBuilder().id(id).build(), TestServer.NO_TOKEN));
+            server.advance(Duration.ofMinutes(2));
+            assertThat(node(server, "server-2")).isNull();
         }
     }
 }
