@@ -33,7 +33,8 @@ public interface HeldLock extends AutoCloseable {
     boolean isHeld();
 
     /**
-     * Registers a task to run when the lock is lost. It does not run when the lock is closed.
+     * Registers a task to run when the lock is lost. That includes closing the client, which waits briefly for
+     * the task before it releases the lock. It does not run when the lock itself is closed.
      *
      * @param task the task; it also runs if the lock is already lost
      * @return this lock

@@ -2,8 +2,11 @@ package dev.praetor.client.locks;
 
 import dev.praetor.client.HeldLock;
 import dev.praetor.client.context.Cluster;
+import dev.praetor.client.http.Futures;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
@@ -18,6 +21,8 @@ final class ClientLock implements HeldLock {
     private final long fence;
     private final Session session;
     private final long acquiredAt;
+    private final CompletableFuture<Boolean> lost = new CompletableFuture<>();
+    private final List<CompletableFuture<Boolean>> lostTasks = new CopyOnWriteArrayList<>();
     private final AtomicBoolean reported = new AtomicBoolean();
     private final AtomicBoolean closed = new AtomicBoolean();
     private volatile Supplier<CompletableFuture<?>> stopHolder = ClientLock::alreadyStopped;
@@ -31,6 +36,7 @@ final class ClientLock implements HeldLock {
         this.acquiredAt = cluster.agents().thread().nanoTime();
         cluster.resources().add(releaser);
         session.onExpiry(() -> reportEnd(!closed.get()));
+        whenLost(() -> lost.complete(true));
     }
 
     private void reportEnd(boolean lost) {
@@ -52,7 +58,17 @@ final class ClientLock implements HeldLock {
 
     @Override
     public HeldLock onLost(Runnable task) {
-        whenLost(() -> cluster.listeners().execute(task));
+        CompletableFuture<Boolean> ran = new CompletableFuture<>();
+        lostTasks.add(ran);
+        Futures.whenDone(
+                lost,
+                (ignored, failure) -> cluster.listeners().execute(() -> {
+                    try {
+                        task.run();
+                    } finally {
+                        ran.complete(true);
+                    }
+                }));
         return this;
     }
 
@@ -84,8 +100,13 @@ final class ClientLock implements HeldLock {
         return CompletableFuture.completedFuture(true);
     }
 
+    /** The holder has not closed the lock, so it must learn of the loss before another can acquire it. */
     private CompletableFuture<?> stopAndRelease() {
-        return release(stopHolder);
+        return release(() -> {
+            lost.complete(true);
+            return CompletableFuture.allOf(
+                    stopHolder.get(), CompletableFuture.allOf(lostTasks.toArray(new CompletableFuture<?>[0])));
+        });
     }
 
     private CompletableFuture<?> release(Supplier<CompletableFuture<?>> stop) {

@@ -176,6 +176,17 @@ final class SessionTest {
     }
 
     @Test
+    void closingTheClientRunsOnLostBeforeReleasingTheLock() throws Exception {
+        CompletableFuture<Boolean> releasedFirst = new CompletableFuture<>();
+        lockWithoutMonitor().onLost(() -> releasedFirst.complete(fixture.server.hasRequest()));
+        CompletableFuture<Void> closed = CompletableFuture.runAsync(fixture.client::close);
+        assertThat(releasedFirst.get(60, TimeUnit.SECONDS)).isFalse();
+        assertThat(nextWrite().target()).contains("release=s1");
+        fixture.server.close();
+        closed.join();
+    }
+
+    @Test
     void blockedListenerDoesNotKeepTheLeaderRunning() throws InterruptedException {
         CompletableFuture<Boolean> interrupted = new CompletableFuture<>();
         acquireLock().onLost(interrupted::join);
