@@ -30,6 +30,7 @@ import dev.praetor.agent.local.NodeIdentity;
 import dev.praetor.agent.local.Origin;
 import dev.praetor.agent.local.PortRecorder;
 import dev.praetor.agent.local.Registrar;
+import dev.praetor.agent.local.RegistrationWarnings;
 import dev.praetor.agent.local.RejectedEntry;
 import dev.praetor.agent.local.SavedResult;
 import dev.praetor.agent.local.SidecarSettings;
@@ -134,6 +135,7 @@ public final class LocalComponents implements AutoCloseable {
                 clusterSize);
         centralConfig = new CentralConfigWatches(node.datacenter(), state, router, tokens, clock, timers, random);
         registrar = new Registrar(node, state, checks, store, new ReadyPush(), sidecarSettings, clock);
+        state.listen(new RegistrationWarnings(state, clock, log::warn));
         state.listen(new ExposedPorts(state, sidecarSettings.exposePorts()));
         state.listen(new PortRecorder(state, store, sidecarSettings.sidecarPorts()));
         catalogPorts = new CatalogPorts(node, router, tokens, clock, timers);
