@@ -18,6 +18,9 @@ import java.util.concurrent.TimeUnit;
 final class WriteStallDetector extends ChannelOutboundHandlerAdapter {
     static final long TIMEOUT_SECONDS = 30;
 
+    /** The socket's buffers keep filling for a moment, so a single check per timeout would take up to twice as long. */
+    private static final long CHECK_SECONDS = 2;
+
     private final Channel channel;
     /** The total bytes queued for the socket since this detector was created, sent or not. */
     private long queued;
@@ -52,21 +55,24 @@ final class WriteStallDetector extends ChannelOutboundHandlerAdapter {
     void afterFlush() {
         if (!active && pendingBytes(channel) > 0) {
             active = true;
-            checkLater(sent());
+            checkLater(sent(), 0);
         }
     }
 
-    private void checkLater(long sentBefore) {
-        channel.eventLoop().schedule(() -> check(sentBefore), TIMEOUT_SECONDS, TimeUnit.SECONDS);
+    private void checkLater(long sentBefore, long stalledSeconds) {
+        channel.eventLoop()
+                .schedule(() -> check(sentBefore, stalledSeconds + CHECK_SECONDS), CHECK_SECONDS, TimeUnit.SECONDS);
     }
 
-    private void check(long sentBefore) {
+    private void check(long sentBefore, long stalledSeconds) {
         if (pendingBytes(channel) == 0) {
             active = false;
-        } else if (sent() == sentBefore) {
-            channel.close();
+        } else if (sent() != sentBefore) {
+            checkLater(sent(), 0);
+        } else if (stalledSeconds < TIMEOUT_SECONDS) {
+            checkLater(sentBefore, stalledSeconds);
         } else {
-            checkLater(sent());
+            channel.close();
         }
     }
 

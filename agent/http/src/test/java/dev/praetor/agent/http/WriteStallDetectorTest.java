@@ -46,8 +46,14 @@ final class WriteStallDetectorTest {
     }
 
     private void advanceOneTimeout() {
-        channel.advanceTimeBy(WriteStallDetector.TIMEOUT_SECONDS, TimeUnit.SECONDS);
-        channel.runScheduledPendingTasks();
+        advance(WriteStallDetector.TIMEOUT_SECONDS);
+    }
+
+    private void advance(long seconds) {
+        for (int second = 0; second < seconds; second++) {
+            channel.advanceTimeBy(1, TimeUnit.SECONDS);
+            channel.runScheduledPendingTasks();
+        }
     }
 
     private WriteStallDetector detectorWithBacklog(int chunks) {
@@ -88,11 +94,12 @@ final class WriteStallDetectorTest {
     void closesWhenTheClientStopsReading() {
         WriteStallDetector detector = detectorWithBacklog(3);
         channel.acceptBytes(CHUNK_SIZE);
-        advanceOneTimeout();
+        advance(29);
+        assertThat(channel.isOpen()).isTrue();
         writeChunk();
         channel.flush();
         detector.afterFlush();
-        advanceOneTimeout();
+        advance(3);
         assertThat(channel.isOpen()).isFalse();
     }
 
