@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs rejected connections, at most once every ten seconds for each reason. Thread-safe. */
+/** Logs rejected connections, at most once every ten seconds for each reason, and for a limited number of reasons. Thread-safe. */
 final class RejectionLog {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.raft");
@@ -31,16 +31,15 @@ final class RejectionLog {
     }
 
     private void log(String connection, String address, String reason) {
-        String line = connection + " " + reason;
-        long now = System.nanoTime();
-        Long last = lastLogged.get(line);
-        if (last != null && now - last < LOG_INTERVAL_NANOS) {
-            return;
+        if (isDue(connection, reason, System.nanoTime())) {
+            LOG.atWarn().addKeyValue("address", address).log("rejected {}: {}", connection, reason);
         }
-        if (lastLogged.size() >= MAX_REASONS) {
-            lastLogged.clear();
-        }
-        lastLogged.put(line, now);
-        LOG.atWarn().addKeyValue("address", address).log("rejected {}: {}", connection, reason);
+    }
+
+    boolean isDue(String connection, String reason, long now) {
+        lastLogged.values().removeIf(logged -> now - logged >= LOG_INTERVAL_NANOS);
+        // A reason may quote a number from the peer, such as a frame's size.
+        String line = connection + " " + reason.replaceAll("[0-9]+", "");
+        return lastLogged.size() < MAX_REASONS && lastLogged.putIfAbsent(line, now) == null;
     }
 }
