@@ -37,10 +37,15 @@ public final class Ports {
 
     public static List<Integer> free(int count) {
         return IntStream.generate(() -> CLAIM.getLocalPort() + NEXT.getAndIncrement() % RANGE_SIZE)
-                .filter(Ports::isFree)
+                .filter(port -> !isAssignedByAgents(port) && isFree(port))
                 .limit(count)
                 .boxed()
                 .toList();
+    }
+
+    /** Agents give these ports to sidecars and exposed checks, and other tests expect those to find no listener. */
+    private static boolean isAssignedByAgents(int port) {
+        return (port >= 21_000 && port <= 21_255) || (port >= 21_500 && port <= 21_755);
     }
 
     private static ServerSocket claimRange() {

@@ -75,12 +75,7 @@ final class Agents implements AutoCloseable {
     /** The agents' ports are masked in responses, so a port must differ from every number in the transcript. */
     private int freePort() {
         int port = Ports.free();
-        return isSidecarPort(port) || transcript.text().contains(Integer.toString(port)) ? freePort() : port;
-    }
-
-    /** Other scenarios run at the same time, and expect the checks of their sidecars to find no listener. */
-    private static boolean isSidecarPort(int port) {
-        return port >= 21_000 && port <= 21_255;
+        return transcript.text().contains(Integer.toString(port)) ? freePort() : port;
     }
 
     /** Kills an agent without a graceful leave. */
