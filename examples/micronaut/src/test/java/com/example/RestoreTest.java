@@ -22,6 +22,9 @@ class RestoreTest {
         }
         try (PraetorServer rebuilt = PraetorServer.create().start()) {
             rebuilt.run("snapshot restore " + backup);
+            assertThat(rebuilt.run("kv get -detailed config/orders/greeting.text"))
+                    .as("the index has jumped by millions")
+                    .containsPattern("ModifyIndex +\\d{8}\n");
             Map<String, Object> agent = Map.of("consul.client.defaultZone", "127.0.0.1:" + rebuilt.getHttpPort());
             try (EmbeddedServer application = ApplicationContext.run(EmbeddedServer.class, agent)) {
                 assertThat(application
