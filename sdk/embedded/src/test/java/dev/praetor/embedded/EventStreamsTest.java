@@ -400,6 +400,6 @@ class EventStreamsTest {
                         .sendAsync(future, HttpResponse.BodyHandlers.ofString())
                         .join()
                         .body())
-                .isEqualTo("Invalid Last-Event-ID \"99999\": the point is in the future");
+                .endsWith("index 99999 belongs to a history that was lost");
     }
 }

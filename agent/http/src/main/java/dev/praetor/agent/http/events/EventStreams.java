@@ -10,7 +10,6 @@ import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Timers;
 import dev.praetor.model.follow.FollowTarget;
-import dev.praetor.model.history.HistoryException;
 import dev.praetor.model.history.HistoryRequest;
 import dev.praetor.model.history.HistoryRequestBuilder;
 import dev.praetor.model.history.Point;
@@ -85,18 +84,9 @@ public final class EventStreams {
                 .build();
         Caller caller = common.caller(request);
         return tools.call(HistoryMethods.LIST, read, caller)
-                .otherwise(cause -> Reply.failed(hasLastEventId(request) ? blameLastEventId(cause) : cause))
                 .map(page -> Events.response(
                         new HistoryStream(tools, first, caller, page.value()),
                         page.value().meta()));
-    }
-
-    /** The server knows the header's value as {@code since}. */
-    private static Throwable blameLastEventId(Throwable cause) {
-        HistoryException rejected = HistoryException.of(cause);
-        return rejected != null && rejected.reason().startsWith("Invalid since ")
-                ? new HttpError(400, rejected.reason().replaceFirst("since", LAST_EVENT_ID))
-                : cause;
     }
 
     private static QueryOptions nonBlocking(QueryOptions options) {
