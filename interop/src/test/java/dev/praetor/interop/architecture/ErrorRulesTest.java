@@ -53,6 +53,7 @@ final class ErrorRulesTest {
             "ErrorMessages",
             "Failures",
             "H2PingProber",
+            "LockStore",
             "RocksLog",
             "SnapshotReadResult",
             "SocketErrors",

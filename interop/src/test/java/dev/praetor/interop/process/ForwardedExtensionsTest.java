@@ -3,6 +3,8 @@ package dev.praetor.interop.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.praetor.interop.agent.Executable;
+import dev.praetor.interop.agent.ExternalProgram;
 import dev.praetor.interop.agent.TestAgent;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -47,6 +49,10 @@ final class ForwardedExtensionsTest {
             check(client, "dc=dc2");
             checkStreamsShareOneQuery(client, local);
             checkRemoteLock(client, remote);
+            List<String> lock = List.of(Executable.path(), "lock", "-datacenter=dc2", "job", "true");
+            assertThat(ExternalProgram.runToExit(Duration.ofMinutes(1), directory, client.environment(), lock)
+                            .output())
+                    .contains("A session needs a node in its datacenter's catalog");
 
             assertThat(header(client.get("/v1/operator/usage?global"), "X-Praetor-Omitted-Datacenters"))
                     .isEmpty();

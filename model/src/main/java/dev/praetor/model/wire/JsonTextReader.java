@@ -568,6 +568,10 @@ final class JsonTextReader implements JsonReader {
         if (error != null) {
             return;
         }
+        if (found.equals("array") && !frames.isEmpty() && isCheckBesideChecks(frames.getLast())) {
+            error = "json: cannot unmarshal array into Check, which is one object; use Checks for a list";
+            return;
+        }
         StringBuilder message = new StringBuilder("json: cannot unmarshal ")
                 .append(Excerpt.of(found))
                 .append(" into Go ");
@@ -580,6 +584,12 @@ final class JsonTextReader implements JsonReader {
             }
         }
         error = message.append(" of type ").append(goType).toString();
+    }
+
+    /** This is the most common mistake in a registration, and Go's message for it is a dump of a struct. */
+    private static boolean isCheckBesideChecks(Frame frame) {
+        JsonFields.Field check = frame.fields.findIgnoreCase("Check");
+        return check != null && check.path().equals(frame.path) && frame.fields.findIgnoreCase("Checks") != null;
     }
 
     /**

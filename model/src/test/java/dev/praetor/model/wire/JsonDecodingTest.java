@@ -27,6 +27,7 @@ class JsonDecodingTest {
             quoteCharacter = '|',
             value = {
                 "[] => json: cannot unmarshal array into Go value of type structs.RegisterRequest",
+                "{\"Check\":[]} => json: cannot unmarshal array into Check, which is one object; use Checks for a list",
                 "{\"Foo\":2,\"Node\":1} => json: unknown field \"Foo\"",
                 "{\"Node\":1,\"Foo\":2} => json: cannot unmarshal number into Go struct field RegisterRequest.Node of"
                         + " type string",

@@ -4,6 +4,7 @@ import static dev.praetor.embedded.ApiClient.header;
 import static dev.praetor.embedded.ApiClient.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.Instant;
@@ -157,14 +158,26 @@ class ApiExtensionsTest {
     }
 
     @Test
-    void unreachedMinIndexIs503() throws InterruptedException {
+    void minIndexOfALostHistoryGetsTheCurrentResult() throws InterruptedException {
         CompletableFuture<HttpResponse<String>> read = ApiClient.HTTP.sendAsync(
                 root.request("health/service/web?cached&min-index=99999").build(),
                 HttpResponse.BodyHandlers.ofString());
         while (!read.isDone()) {
             cluster.advance(Duration.ofSeconds(1));
         }
-        assertThat(read.join().statusCode()).isEqualTo(503);
+        assertThat(read.join().statusCode()).isEqualTo(200);
+    }
+
+    @Test
+    void registrationWithATrailingSlashGetsAdvice() {
+        HttpResponse<String> response = ApiClient.HTTP
+                .sendAsync(
+                        root.request("agent/service/register/")
+                                .PUT(HttpRequest.BodyPublishers.ofString("{}"))
+                                .build(),
+                        HttpResponse.BodyHandlers.ofString())
+                .join();
+        assertThat(response.body()).isEqualTo("method PUT not allowed; remove the path's trailing slash");
     }
 
     @Test

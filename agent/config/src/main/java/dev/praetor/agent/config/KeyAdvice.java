@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** Suggests a replacement for an unknown key: its current name, or a key with a similar spelling. Pure. */
 final class KeyAdvice {
 
-    /** Keys of other Consul releases, by section and name. */
+    /** Keys of other Consul releases or of API requests, by section and name. */
     private static final Map<String, String> RENAMED_KEYS = Map.ofEntries(
             Map.entry("check.script", "args"),
             Map.entry("service.tag", "tags"),
@@ -17,6 +17,7 @@ final class KeyAdvice {
             Map.entry("ports.rpc", "server"),
             Map.entry("root.acl_agent_master", "acl.tokens.agent_recovery"),
             Map.entry("root.advertise_addrs", "advertise_addr"),
+            Map.entry("root.port", "a \"service\" block around a service definition, or ports for the agent's own"),
             Map.entry("root.recursor", "recursors"),
             Map.entry("root.retry_join_ec2", "retry_join"),
             Map.entry("root.retry_join_gce", "retry_join"),

@@ -30,6 +30,7 @@ class AdviceTest {
                 "service { EnableTagOverride = true }|service.EnableTagOverride: use enable_tag_override",
                 "statsd_addr = \"x\"|statsd_addr: use telemetry.statsd_address",
                 "token_dirs = \"x\"|token_dirs: use connect.ca_credential_dirs",
+                "Port = 80|Port: use a \"service\" block around a service definition, or ports for the agent's own",
                 "ports { rpc = 1 }|ports.rpc: use server",
                 "limits { rpc_max_con_per_client = 1 }|limits.rpc_max_con_per_client: use rpc_max_conns_per_client",
                 "service { ai { role = \"a\" } }|service.ai: AI services require Consul Enterprise",

@@ -136,8 +136,8 @@ final class Dispatcher {
             return rejected(allowed.with("Allow", route.allow()));
         }
         if (!route.methods().contains(method)) {
-            return rejected(
-                    Response.text(405, "method " + method + " not allowed").with("Allow", route.allowForRejection()));
+            return rejected(Response.text(405, "method " + method + " not allowed" + slashAdvice(head))
+                    .with("Allow", route.allowForRejection()));
         }
         boolean writes = !method.equals("GET") && !method.equals("HEAD");
         if (writes && !settings.get().allowWriteFrom().isEmpty()) {
@@ -152,6 +152,13 @@ final class Dispatcher {
         return unsupported == null
                 ? new RoutingDecision.Served(route, parameters)
                 : rejected(Response.text(400, unsupported));
+    }
+
+    /** With a trailing slash, a path such as that of a registration matches another endpoint's prefix. */
+    private String slashAdvice(RequestHead head) {
+        String path = head.target().matchPath();
+        Route meant = path.endsWith("/") ? routes.find(path.substring(0, path.length() - 1)) : null;
+        return meant != null && meant.methods().contains(head.method()) ? "; remove the path's trailing slash" : "";
     }
 
     private static RoutingDecision rejected(Response response) {

@@ -17,7 +17,11 @@ final class LockException extends Exception {
     }
 
     LockException(String prefix, ClientException failure) {
-        super(prefix + failure.getMessage(), null, false, false);
+        this(prefix, failure, "");
+    }
+
+    LockException(String prefix, ClientException failure, String advice) {
+        super(prefix + failure.getMessage() + advice, null, false, false);
         temporary = failure.status() == 0 || failure.status() == 429 || failure.status() >= 500;
         status = failure.status();
     }

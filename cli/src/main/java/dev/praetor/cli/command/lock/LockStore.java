@@ -14,6 +14,10 @@ import org.jspecify.annotations.Nullable;
 /** The KV and session requests that locks need. Thread-safe. All methods block. */
 final class LockStore {
 
+    private static final String MISSING_NODE =
+            ". A session needs a node in its datacenter's catalog, so run the command"
+                    + " on an agent that has joined that datacenter.";
+
     private final ConsulClient agent;
     private final UnaryOperator<Target> scope;
     private final RenewedSession.Context sessions;
@@ -100,6 +104,12 @@ final class LockStore {
 
     /** Creates the session that will hold the lock. */
     RenewedSession createSession(String name, Map<String, ?> fields) throws LockException {
-        return LockException.attempt("create session", () -> RenewedSession.create(sessions, name, fields));
+        try {
+            return RenewedSession.create(sessions, name, fields);
+        } catch (ClientException failure) {
+            // The HTTP API has no code for this error.
+            boolean noNode = String.valueOf(failure.getMessage()).endsWith("Missing node registration)");
+            throw new LockException("failed to create session: ", failure, noNode ? MISSING_NODE : "");
+        }
     }
 }
