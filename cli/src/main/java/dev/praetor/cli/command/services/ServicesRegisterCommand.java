@@ -28,6 +28,8 @@ public final class ServicesRegisterCommand implements Command {
     private final Setting<String> id = flags.string("id", "", "Service ID. Defaults to -name.");
     private final Setting<String> kind =
             flags.string("kind", "", "Service kind, such as connect-proxy or mesh-gateway.");
+    private final Setting<Boolean> maintenance =
+            flags.bool("maintenance", "Registers in maintenance mode, so that the service gets no traffic yet.");
     private final Setting<Map<String, String>> meta =
             flags.assignments("meta", "Adds key=value metadata to the service. Repeatable.");
     private final Setting<String> name = flags.string("name", "", "Service name.");
@@ -73,7 +75,10 @@ public final class ServicesRegisterCommand implements Command {
     private int register(ConsulClient agent, List<Body> bodies, Terminal terminal) {
         for (Body body : bodies) {
             try {
-                agent.put(requests.target("/v1/agent/service/register", terminal), body.json())
+                agent.put(
+                                requests.target("/v1/agent/service/register", terminal)
+                                        .withIfSet("maintenance", maintenance.get() ? "true" : ""),
+                                body.json())
                         .requireSuccess();
             } catch (ClientException e) {
                 return terminal.fail("Error registering service \"" + body.service() + "\": " + e.getMessage());

@@ -379,6 +379,27 @@ final class RolloutTest {
         assertThat(late.isDecided()).isFalse();
     }
 
+    @Test
+    void aSuspectInstanceIsNotYetHealthyButHasNotFailed() {
+        InstanceReport healthy = TrialTest.checked(applied("a", WRITTEN), 10);
+        InstanceReport failing = TrialTest.checked(critical("a", WRITTEN), 10);
+        InstanceReport suspect =
+                InstanceReportBuilder.from(failing).criticalCheck("_suspect:up").build();
+
+        Rollout recovers = start(1, applied("a", OLD));
+        step(recovers, 1, healthy);
+        assertThat(step(recovers, 30, suspect)).isEqualTo(Result.UNDECIDED);
+        assertThat(step(recovers, 32, suspect)).isEqualTo(Result.UNDECIDED);
+        assertThat(step(recovers, 33, healthy)).isEqualTo(Result.UNDECIDED);
+        assertThat(step(recovers, 63, healthy)).isEqualTo(Result.WORKS);
+
+        Rollout fails = start(1, applied("a", OLD));
+        step(fails, 1, healthy);
+        step(fails, 30, suspect);
+        step(fails, 32, failing);
+        assertThat(step(fails, 63, failing)).isEqualTo(Result.UNDONE);
+    }
+
     /** Each character is a second, in which both instances are up (+) or down (-). The last one lasts. */
     @ParameterizedTest
     @CsvSource(textBlock = """

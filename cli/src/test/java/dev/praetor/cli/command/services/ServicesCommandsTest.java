@@ -55,6 +55,15 @@ class ServicesCommandsTest {
     }
 
     @Test
+    void registersInMaintenanceMode() {
+        agent.respond("PUT /v1/agent/service/register?maintenance=true", "");
+
+        assertThat(agent.run("services", "register", "-name=x", "-maintenance").code())
+                .isZero();
+        assertThat(agent.requests()).singleElement().asString().contains("register?maintenance=true");
+    }
+
+    @Test
     void registersFromFlags() {
         assertThat(agent.run("services", "register", "-name=x"))
                 .isEqualTo(new CommandResult(0, "Registered service: x\n", ""));
