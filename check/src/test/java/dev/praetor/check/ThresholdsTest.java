@@ -24,9 +24,12 @@ class ThresholdsTest {
     }
 
     private static Thresholds thresholds(int toPass, int toWarn, int toFail, boolean healthy) {
-        String fields = "\"SuccessBeforePassing\":%d,\"FailuresBeforeWarning\":%d,\"FailuresBeforeCritical\":%d";
         return new Thresholds(
-                Definitions.of(fields.formatted(toPass, toWarn, toFail)).probe(), healthy ? toPass : 0, true);
+                Definitions.of("\"SuccessBeforePassing\":%d,\"FailuresBeforeWarning\":%d,\"FailuresBeforeCritical\":%d"
+                                .formatted(toPass, toWarn, toFail))
+                        .probe(),
+                healthy ? toPass : 0,
+                true);
     }
 
     @Test

@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.base.time.Backoff;
 import dev.praetor.base.time.Timers;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
@@ -27,7 +28,8 @@ public final class LostIndexCheck<T> {
 
     public static final Duration DELAY = Duration.ofMillis(200);
 
-    private static final Duration RETRY_DELAY = Duration.ofSeconds(2);
+    /** Starts short, because a cache or view that has just opened soon has its first index. */
+    private static final Backoff RETRIES = new Backoff(DELAY, Duration.ofSeconds(2));
 
     private final PendingReply<T> result = new PendingReply<>();
     private final Timers timers;
@@ -90,7 +92,7 @@ public final class LostIndexCheck<T> {
             if (outcome instanceof Outcome.Success<T>) {
                 result.complete(outcome);
             } else {
-                schedule(RETRY_DELAY);
+                schedule(RETRIES.exact(step / 2));
             }
         });
     }

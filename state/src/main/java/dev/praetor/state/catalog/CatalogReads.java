@@ -117,12 +117,16 @@ public final class CatalogReads {
                 .toList();
     }
 
-    /** Returns the worst status of an instance's checks and its node's. As in discovery, an unknown status is a warning. */
+    /** Returns an instance's health as discovery sees it. */
     public static String health(StateReader state, ServiceInstance instance) {
         return health(state, instance, true);
     }
 
-    /** @param suspicions whether a suspect instance counts as critical, or has the status of its other checks */
+    /**
+     * Returns the worst status of an instance's checks and its node's. As in discovery, an unknown status is a warning.
+     *
+     * @param suspicions whether a suspect instance counts as critical, or has the status of its other checks
+     */
     public static String health(StateReader state, ServiceInstance instance, boolean suspicions) {
         String worst = HealthCheck.PASSING;
         for (String owner : List.of("", instance.service().id())) {
