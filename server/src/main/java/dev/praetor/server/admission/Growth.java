@@ -88,7 +88,7 @@ record Growth(long bytes, Kind kind) {
     private static boolean addsNoData(Change<?> change, StateSnapshot state) {
         return switch (change.after()) {
             case Mark _, Extinction _, Counter _, Tombstone _ -> true;
-            case HealthCheck after when Markers.subjectOf(after, state) != null -> true;
+            case HealthCheck after when change.before() == null -> Markers.subjectOf(after, state) != null;
             case HealthCheck after
             when change.before() instanceof HealthCheck before ->
                 after.status().length() <= HealthCheck.MAINTENANCE.length()

@@ -280,6 +280,15 @@ class HealthReportsTest {
     }
 
     @Test
+    void aStoredMarkerCannotGrowInAFullStore() {
+        servers.setFull(true);
+        String drain = "'Node': 'c1', 'SkipNodeUpdate': true, 'Check': {'CheckID': '_node_maintenance', 'Name': '%s'}";
+        servers.asRoot(CatalogMethods.REGISTER, drain.formatted("n"));
+        assertThatThrownBy(() -> servers.asRoot(CatalogMethods.REGISTER, drain.formatted("n".repeat(1_000))))
+                .hasMessageContaining("State store quota exceeded");
+    }
+
+    @Test
     void aReportForAnotherNodeOrInstanceOrWithAnUnknownStatusIsRejected() {
         Map.of(
                         OF_WEB.replace("bbbbbbbb", "cccccccc"),
