@@ -6,7 +6,7 @@ package dev.praetor.model.catalog;
  */
 public final class StandIn {
 
-    private static final String PREFIX = "_unsynced:";
+    public static final String PREFIX = "_unsynced:";
 
     private StandIn() {}
 

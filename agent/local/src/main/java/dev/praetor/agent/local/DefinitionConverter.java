@@ -7,6 +7,7 @@ import dev.praetor.check.CheckDefinition;
 import dev.praetor.check.CheckDefinitionBuilder;
 import dev.praetor.check.CheckType;
 import dev.praetor.model.catalog.HealthCheck;
+import dev.praetor.model.catalog.StandIn;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -150,10 +151,14 @@ record DefinitionConverter(String node, CheckRunners runners, SidecarSettings si
     }
 
     private @Nullable String rejection(String checkId, CheckType type, Origin origin) {
-        return checkId.startsWith(HealthCheck.SUSPICION)
-                ? "Check ID " + GoQuote.quote(checkId) + " is reserved; choose one that does not start with "
-                        + HealthCheck.SUSPICION
-                : runners.rejection(type, origin);
+        for (String prefix : List.of(HealthCheck.SUSPICION, StandIn.PREFIX)) {
+            // The catalog ignores the case of IDs.
+            if (checkId.regionMatches(true, 0, prefix, 0, prefix.length())) {
+                return "Check ID " + GoQuote.quote(checkId) + " is reserved; choose one that does not start with "
+                        + prefix;
+            }
+        }
+        return runners.rejection(type, origin);
     }
 
     private static void reject(@Nullable String reason) {

@@ -57,7 +57,7 @@ public record LocalCheck(
                 : new LocalCheck(Suspicions.of(check, suspicion), CheckTypeCodec.ZERO, token, origin, null);
     }
 
-    private LocalCheck as(HealthCheck updated) {
+    LocalCheck as(HealthCheck updated) {
         return new LocalCheck(updated, type, token, origin, criticalSinceNanos, suspicion);
     }
 

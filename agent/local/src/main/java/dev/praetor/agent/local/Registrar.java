@@ -209,7 +209,7 @@ public final class Registrar {
                 : MaintenanceChecks.ofService(node.name(), service.service(), order.reason());
         // An unchanged mode is saved again, because the last attempt may have failed.
         Reply<Done> written = order.enable() == isInMaintenance(check)
-                ? save(new DefinitionChange(state.snapshot(), Set.of(), Set.of(check.checkId())))
+                ? save(new DefinitionChange(state.snapshot(), Set.of(), Set.of(check.checkId()), Set.of()))
                 : setMaintenance(check, order.enable(), "");
         return written.map(_ -> true)
                 .otherwise(_ -> Reply.of(false))

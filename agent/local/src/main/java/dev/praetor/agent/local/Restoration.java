@@ -56,6 +56,11 @@ final class Restoration {
 
     /** Adds the persisted checks, and gives all checks their saved results and ports. Call only once. */
     LocalSnapshot withChecks(LocalSnapshot configured) {
+        for (LocalCheck check : stored.checks()) {
+            if (SharedCheckIds.changesOwner(check, configured.check(check.id()))) {
+                states.remove(check.id());
+            }
+        }
         LocalSnapshot next = configured;
         for (LocalCheck check : configured.checks().values()) {
             next = next.with(withPort(stateOf(check) == null ? check : withInitialStatus(check)));
@@ -74,7 +79,10 @@ final class Restoration {
                     outdated.add(new StoreChange.PutCheck(kept));
                     next = next.with(kept);
                 }
-                outdated.add(new StoreChange.DropCheckDefinition(check.id()));
+                outdated.add(
+                        states.containsKey(check.id())
+                                ? new StoreChange.DropCheckDefinition(check.id())
+                                : new StoreChange.DropCheck(check.id()));
             } else if (next.lacksServiceOf(check)) {
                 outdated.add(new StoreChange.DropCheck(check.id()));
             } else {

@@ -50,12 +50,18 @@ final class SharedCheckIds {
                 && !owner.equals(newcomer.check().serviceId());
     }
 
+    static boolean changesOwner(@Nullable LocalCheck holder, @Nullable LocalCheck newcomer) {
+        return holder != null
+                && newcomer != null
+                && ofOwner(holder, newcomer.check().serviceId()) == null;
+    }
+
     /** Returns a displaced check under its generated ID. */
     static LocalCheck renamed(LocalCheck local) {
         HealthCheck check = HealthCheckBuilder.from(local.check())
                 .checkId(generatedId(local.id(), local.check().serviceId()))
                 .build();
-        return new LocalCheck(check, local.type(), local.token(), local.origin(), local.criticalSinceNanos());
+        return local.as(check);
     }
 
     private static String generatedId(String checkId, String serviceId) {

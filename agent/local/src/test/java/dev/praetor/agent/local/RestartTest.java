@@ -1,6 +1,7 @@
 package dev.praetor.agent.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.praetor.agent.definition.ConfiguredDefinitions;
 import dev.praetor.agent.definition.ServiceDefinition;
@@ -15,6 +16,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A start from the data directory gives the same definitions as the reloads before it. */
 class RestartTest {
@@ -180,6 +183,58 @@ class RestartTest {
             assertThat(state.snapshot().checksOf("web")).map(LocalCheck::id).containsExactly("service:web:shared:x");
             assertThat(state.snapshot().checksOf("")).map(LocalCheck::id).containsExactly("x");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aCheckDoesNotInheritTheLastUpdateOfItsIdsFormerOwner(boolean fromFile) throws Exception {
+        restart(List.of());
+        register("{\"Name\":\"web\",\"Check\":{\"CheckID\":\"x\",\"TTL\":\"1h\"}}");
+        store.write(List.of(new StoreChange.PutState(new CheckState("x", "", "passing", 9))))
+                .await();
+        if (!fromFile) {
+            register("{\"Name\":\"db\",\"Check\":{\"CheckID\":\"x\",\"TTL\":\"1h\"}}");
+        }
+        ServiceDefinition db =
+                ConfiguredDefinitions.service(Map.of("name", "db", "check", Map.of("id", "x", "ttl", "1h")));
+        for (int start = 0; start < 2; start++) {
+            restart(fromFile ? List.of(db) : List.of());
+            assertThat(state.snapshot().checksOf("db"))
+                    .map(each -> each.check().status())
+                    .containsExactly("critical");
+        }
+    }
+
+    @Test
+    void aCrashWhileACheckIdChangesItsOwnerLeavesTheFormerOneACheck() throws Exception {
+        restart(List.of());
+        String service = "{\"Name\":\"%s\",\"Check\":{\"CheckID\":\"alive\",\"TTL\":\"1h\"}}";
+        register(service.formatted("web"));
+        LocalSnapshot before = state.snapshot();
+        LocalSnapshot after = Registration.of(
+                        "n",
+                        ServiceRulesTest.service(service.formatted("db")),
+                        "",
+                        Origin.API,
+                        SidecarSettings.DEFAULTS,
+                        _ -> 0)
+                .getFirst()
+                .addTo(before, false);
+        for (StoreChange write : DefinitionChange.of(before, after).puts(after)) {
+            store.write(List.of(write)).await();
+            assertThat(store.load().checks())
+                    .anyMatch(each -> each.check().serviceId().equals("web"));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"_suspect:", "_unsynced:"})
+    void theIdsOfMarkersAreReserved(String prefix) {
+        restart(List.of());
+        assertThatThrownBy(() ->
+                        register("{\"Name\":\"web\",\"Check\":{\"CheckID\":\"" + prefix + "db\",\"TTL\":\"1h\"}}"))
+                .hasMessageContaining(
+                        "\"" + prefix + "db\" is reserved; choose one that does not start with " + prefix);
     }
 
     @Test

@@ -62,6 +62,17 @@ class SharedCheckIdsTest {
     }
 
     @Test
+    void aCrashedServiceStaysSuspectWhenItsSuccessorTakesTheId() {
+        LocalSnapshot state = pass(register(LocalSnapshot.EMPTY, service("a", "health")), "health");
+        state = state.with(state.check("health").suspect("The port has lost its listener."));
+        assertThat(checks(register(state, service("b", "health"))))
+                .containsExactly(
+                        "_suspect:service:a:shared:health a critical",
+                        "health b critical",
+                        "service:a:shared:health a passing");
+    }
+
+    @Test
     void configuredServicesKeepTheirChecksAcrossReloads() {
         LocalSnapshot state = configure(pass(configure(LocalSnapshot.EMPTY, "a"), "health"), "a", "b");
         assertThat(checks(state)).containsExactly("health b critical", "service:a:shared:health a passing");
