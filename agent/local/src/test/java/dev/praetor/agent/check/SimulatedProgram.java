@@ -29,7 +29,7 @@ final class SimulatedProgram {
 
     SimulatedProgram(long seed, long end) {
         Random random = new Random(seed);
-        latency = 1 + random.nextInt(random.nextBoolean() ? 5 : 200);
+        latency = 1L + random.nextInt(random.nextBoolean() ? 5 : 200);
         relisten = random.nextInt(4) == 0 ? random.nextInt(1500) : -1;
         long longestLife = new long[] {600, 3_000, 30_000, 200_000}[random.nextInt(4)];
         long longestGap = new long[] {400, 2_000, 25_000, 150_000}[random.nextInt(4)];
