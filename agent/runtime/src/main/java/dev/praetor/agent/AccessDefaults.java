@@ -10,8 +10,15 @@ import dev.praetor.base.file.DurableFile;
 import dev.praetor.base.go.FileErrors;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Timers;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.intention.IntentionDefault;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.Router;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.remote.AclCalls;
+import dev.praetor.server.members.LanServers;
 import dev.praetor.server.members.ServerMember;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,6 +29,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -110,12 +118,26 @@ final class AccessDefaults {
         return followsAclPolicy(known) && known.aclPolicy().isEmpty() ? fetch() : Reply.of(true);
     }
 
+    /** Wraps the router for token lookups, so that one server without ACLs causes a failed lookup, not unlimited access. */
+    Router forLookups(Router router) {
+        return new Router() {
+            @Override
+            public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
+                return router.call(method, request, caller)
+                        .otherwise(cause -> Reply.failed(
+                                ErrorCode.of(cause) == ErrorCode.ACL_DISABLED && servers.acls()
+                                        ? new RpcException("a server lacks acl.enabled, which the others have")
+                                        : cause));
+            }
+        };
+    }
+
     /** Starts following the servers of a client agent. */
     void follow(GossipPools gossip, AclCalls aclCalls, Timers timers, Executor blocking) {
         calls = aclCalls;
         onChange(() -> blocking.execute(this::store));
         Runnable arrived = () -> {
-            readTags(gossip.servers().alive());
+            readTags(gossip.servers(), false);
             fetch().whenDone(_ -> {});
         };
         gossip.pools().lanEvents().add(new ServerArrivals(arrived));
@@ -123,21 +145,31 @@ final class AccessDefaults {
     }
 
     private void refresh(GossipPools gossip, Timers timers) {
-        readTags(gossip.servers().alive());
+        readTags(gossip.servers(), true);
         fetch().whenDone(_ ->
                 timers.schedule(hasAclPolicy() || !servers.acls() ? REFRESH : RETRY, () -> refresh(gossip, timers)));
     }
 
-    /** While ACLs are being enabled, some servers reject every token lookup, so all must have them. */
-    private void readTags(List<ServerMember> alive) {
+    /**
+     * ACLs count as enabled once all servers have them, because the others reject every token lookup. They stay so until none
+     * has them, or one server that has lost its configuration would open every client agent.
+     *
+     * @param complete false while the servers arrive one by one
+     */
+    private void readTags(LanServers lan, boolean complete) {
+        List<ServerMember> alive = lan.alive();
         if (alive.isEmpty()) {
             return;
         }
-        boolean acls =
-                alive.stream().allMatch(server -> server.member().tag("acls").equals("1"));
+        Predicate<ServerMember> hasAcls = server -> server.member().tag("acls").equals("1");
+        boolean all = alive.stream().allMatch(hasAcls);
+        boolean none = complete && lan.present().stream().noneMatch(hasAcls);
         Set<String> policies = alive.stream().map(IntentionTag::of).collect(Collectors.toSet());
         String intentions = policies.contains("deny") ? "deny" : policies.equals(Set.of("allow")) ? "allow" : "";
-        update(known -> new Servers(acls, acls ? known.aclPolicy() : "", intentions));
+        update(known -> {
+            boolean acls = all || (known.acls() && !none);
+            return new Servers(acls, acls ? known.aclPolicy() : "", intentions);
+        });
     }
 
     private Reply<Boolean> fetch() {

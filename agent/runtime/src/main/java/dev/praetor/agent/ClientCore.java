@@ -117,9 +117,9 @@ record ClientCore(
                 RateLimit.following(agent::current, RateLimit::ofRpcs),
                 agent.metrics,
                 time.clock());
-        AclCalls aclCalls =
-                new AclCalls(held.untilOutage(health, time.clock()), datacenter, datacenter, agent.blocking);
         AccessDefaults defaults = agent.access.defaults();
+        AclCalls aclCalls = new AclCalls(
+                defaults.forLookups(held.untilOutage(health, time.clock())), datacenter, datacenter, agent.blocking);
         defaults.follow(gossip, aclCalls, agent.timers, agent.blocking);
         RemoteSettings acls = config.remoteAcls();
         Map<Boolean, RemoteTokenResolver> byPolicy = new ConcurrentHashMap<>();

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,6 +22,33 @@ final class ClientDefaultsTest {
 
     @TempDir
     private Path directory;
+
+    @Test
+    void staysClosedIfOneServerLacksAcls() {
+        try (TestMesh mesh = new TestMesh(directory)) {
+            Node server = mesh.startAgent(Executable.path(), "s1", "-server", "-bootstrap", """
+                -hcl=acl { enabled = true, default_policy = "deny", tokens { initial_management = "root", agent = "root" } }
+                performance { raft_multiplier = 1 }
+                """);
+            String join = "-retry-join=" + server.agent().lanAddress();
+            Node client = mesh.startAgent(Executable.path(), "c1", join, "-hcl=acl { " + TOKENS + " }");
+            TestMesh.eventually(() ->
+                    assertThat(client.agent().get(LEAF + "?token=root").body()).contains("PRIVATE KEY"));
+
+            mesh.startAgent(Executable.path(), "s2", "-server", join);
+            TestMesh.eventually(() -> assertThat(
+                            client.agent().get("/v1/agent/members?token=root").body())
+                    .contains("\"s2\""));
+            assertThat(client.agent().get(LEAF).statusCode()).isEqualTo(403);
+
+            // Only the server without ACLs is left to look up a token.
+            server.agent().kill();
+            TestMesh.eventually(
+                    () -> assertThat(client.agent().get(LEAF + "?token=first").statusCode())
+                            .isEqualTo(403));
+            assertThat(client.agent().get(LEAF + "?token=second").statusCode()).isEqualTo(403);
+        }
+    }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
