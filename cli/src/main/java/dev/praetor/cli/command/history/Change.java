@@ -151,7 +151,8 @@ public record Change(Map<String, @Nullable Object> fields) {
     /** Returns the key if its TTL or session has deleted it, and otherwise an empty string. A rollback skips it. */
     String expiredKey() {
         String cause = Fields.text(object("Author"), "Cause");
-        boolean ended = cause.equals(Author.TTL.cause()) || cause.equals(Author.SESSION);
+        boolean wasLocked = !Fields.text(object("Before"), "Session").isEmpty();
+        boolean ended = cause.equals(Author.TTL.cause()) || (cause.equals(Author.SESSION) && wasLocked);
         return isKey() && text("Op").equals("delete") && ended ? text("Name") : "";
     }
 

@@ -55,6 +55,18 @@ class HistoryCommandsTest {
     }
 
     @Test
+    void rollbackRestoresAKeyThatWasLockedOnlyAfterThePoint() {
+        String good = put("mistaken/config", "kept");
+        String session =
+                AGENT.put("/v1/session/create", "{\"Behavior\": \"delete\"}").split("\"", -1)[3];
+        put("mistaken/config?acquire=" + session, "me");
+        AGENT.put("/v1/session/destroy/" + session, "");
+
+        assertThat(run("rollback -prefix=mistaken/ -yes -to=" + good).out()).doesNotContain("skip");
+        assertThat(run("kv get mistaken/config").out()).isEqualTo("kept\n");
+    }
+
+    @Test
     void rollbackFailsForAnExcludedPrefixAndNamesThoseThatItSkips() {
         put("vault/core", "x");
         String good = put("vase", "x");

@@ -23,17 +23,17 @@ import dev.praetor.server.journal.Selection;
 import dev.praetor.state.kv.KeyReads;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Plans the transaction that restores the values and flags of keys. */
 record KeyRollback(JournalView view, RollbackRequest request, Permissions permissions, boolean keyList) {
 
-    private static final int SET_ENTRY_BYTES = 80;
+    private static final int ENTRY_BYTES = 80;
 
     WritePlan plan() {
         NameFilter keys = request.names();
@@ -71,16 +71,16 @@ record KeyRollback(JournalView view, RollbackRequest request, Permissions permis
                 .toList();
     }
 
-    /** Returns the missing keys that a TTL or session has deleted since an index. Writing them would make them permanent. */
-    private Set<Bytes> endedKeys(Selection selection, @Unsigned long to, ReadBudget budget) {
-        Set<Bytes> ended = new HashSet<>();
+    /** Returns the missing keys that a TTL or session has deleted since an index, with the first such cause. */
+    private Map<Bytes, String> endedKeys(Selection selection, @Unsigned long to, ReadBudget budget) {
+        Map<Bytes, String> ended = new HashMap<>();
         view.scan(Section.KEYS, selection, Range.of(to, view.index(), false), record -> {
             String cause = record.author().cause();
             if (!record.op().existsAfter()
                     && (cause.equals(Author.TTL.cause()) || cause.equals(Author.SESSION))
                     && KeyReads.get(view.state(), record.name()) == null
-                    && ended.add(record.name())) {
-                budget.charge((long) SET_ENTRY_BYTES + record.name().length());
+                    && ended.putIfAbsent(record.name(), cause) == null) {
+                budget.charge((long) ENTRY_BYTES + record.name().length());
             }
             return true;
         });
@@ -93,6 +93,15 @@ record KeyRollback(JournalView view, RollbackRequest request, Permissions permis
             requireWrite(key, access);
             return true;
         });
+    }
+
+    /** Writing such a key would make it permanent. One that a session locked only after the point was permanent then. */
+    private static boolean wasTemporary(HistoryRecord change, @Nullable String endedBy) {
+        Bytes before = change.before();
+        return endedBy != null
+                && (before == null
+                        || !endedBy.equals(Author.SESSION)
+                        || !HistoryObjects.key(change.name(), before).session().isEmpty());
     }
 
     private boolean differsNow(HistoryRecord change) {
@@ -119,12 +128,12 @@ record KeyRollback(JournalView view, RollbackRequest request, Permissions permis
     private Collection<HistoryRecord> changesToUndo(
             Selection selection, @Unsigned long to, RecordAccess access, KeyBatch batch, List<String> expired) {
         ReadBudget budget = new ReadBudget();
-        Set<Bytes> ended = endedKeys(selection, to, budget);
+        Map<Bytes, String> ended = endedKeys(selection, to, budget);
         Function<HistoryRecord, @Nullable HistoryRecord> admit = change -> {
             if (!differsNow(change)) {
                 return null;
             }
-            if (ended.contains(change.name())) {
+            if (wasTemporary(change, ended.get(change.name()))) {
                 if (access.isKeyVisible(change.name()) && expired.size() < RollbackResponse.MAX_EXPIRED) {
                     expired.add(change.name().utf8());
                 }
