@@ -35,6 +35,7 @@ final class DestructiveRequestsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+        PUT    | agent/maintenance?enable=true&service=web | "service"
         DELETE | kv/app?recurse=false            | recurse=false
         DELETE | kv/app?recurse=0                | recurse=0
         DELETE | kv/app?recurse&separator=/      | "separator"

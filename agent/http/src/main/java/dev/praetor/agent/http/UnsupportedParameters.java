@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 record UnsupportedParameters(List<String> names) {
 
     /** Each of these restricts a request on some endpoint. */
-    private static final List<String> ON_WRITES = List.of("cas", "dry-run", "filter", "peer", "separator", "ttl");
+    private static final List<String> ON_WRITES =
+            List.of("cas", "dry-run", "filter", "peer", "separator", "service", "ttl");
 
     static UnsupportedParameters of(Endpoint endpoint) {
         boolean isDiscovery = endpoint.path().matches("/v1/(catalog|health)/(?!datacenters).*");

@@ -41,6 +41,9 @@ public final class ConfigWriteCommand implements Command {
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         List<String> rest = requests.parse(arguments, terminal);
+        if (modifyIndex.get() != 0 && !cas.get()) {
+            return terminal.fail("Cannot specify -modify-index without -cas, because the write would be unconditional");
+        }
         if ((atomic.get() || dryRun.get()) && !rest.isEmpty()) {
             return cas.get()
                     ? terminal.fail("-cas cannot be combined with -atomic or -dry-run")

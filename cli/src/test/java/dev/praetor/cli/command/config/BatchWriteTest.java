@@ -40,6 +40,13 @@ class BatchWriteTest {
         return Run.of(agent.address(), arguments.toArray(String[]::new));
     }
 
+    @Test
+    void modifyIndexWithoutCasWritesNothing() throws IOException {
+        assertThat(write("-modify-index=1", defaults("unguarded", "http")).error())
+                .contains("without -cas");
+        assertThat(agent.get("/v1/config/service-defaults")).doesNotContain("unguarded");
+    }
+
     private static String defaults(String name, String protocol) {
         return "Kind='service-defaults' Name='" + name + "' Protocol='" + protocol + "'";
     }

@@ -4,6 +4,7 @@ import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.hcl.Hcl;
 import dev.praetor.base.hcl.HclException;
 import dev.praetor.base.hcl.HclItem;
+import dev.praetor.base.text.Spelling;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -21,6 +22,11 @@ final class RulesReader {
     /** The unnamed resources that are validated last. {@code acl} is validated first. */
     private static final List<Resource> LAST =
             List.of(Resource.KEYRING, Resource.OPERATOR, Resource.MESH, Resource.PEERING);
+
+    private static final List<String> KEYWORDS = Stream.concat(
+                    Stream.concat(Stream.of(Resource.ACL), LAST.stream()).map(Resource::text),
+                    BlockKind.ALL.stream().map(BlockKind::key))
+            .toList();
 
     private final List<HclItem> items;
     private final List<Rule> rules = new ArrayList<>();
@@ -79,14 +85,21 @@ final class RulesReader {
     }
 
     private static boolean isRule(String key) {
-        return key.equalsIgnoreCase(Resource.ACL.text())
-                || LAST.stream().anyMatch(resource -> key.equalsIgnoreCase(resource.text()))
-                || BlockKind.ALL.stream().anyMatch(kind -> key.equalsIgnoreCase(kind.key()));
+        return KEYWORDS.stream().anyMatch(key::equalsIgnoreCase);
     }
 
-    /** Returns the rules inside unknown blocks, such as Consul Enterprise's {@code partition} and {@code namespace}. */
+    /**
+     * Returns the rule that an item misspells, or the rules inside it, as in Consul Enterprise's {@code partition} and
+     * {@code namespace} blocks.
+     */
     private static Stream<HclItem> nestedRules(HclItem item) {
-        for (int i = 0; i < item.keys().size(); i++) {
+        String intended = Spelling.nearest(item.key(), KEYWORDS);
+        if (intended != null) {
+            List<String> keys = new ArrayList<>(item.keys());
+            keys.set(0, intended);
+            return Stream.of(new HclItem(keys, item.value()));
+        }
+        for (int i = 1; i < item.keys().size(); i++) {
             if (isRule(item.keys().get(i))) {
                 return Stream.of(new HclItem(item.keys().subList(i, item.keys().size()), item.value()));
             }

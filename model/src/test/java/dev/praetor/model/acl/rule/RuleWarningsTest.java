@@ -40,6 +40,8 @@ class RuleWarningsTest {
         key_prefix "" { policy = "write" } namespace_prefix "" { key_prefix "a/" { policy = "read" } }   | namespace_prefix
         keys_prefix "secret/" { policy = "deny" }                                                        | keys_prefix
         service "web" { policy = "write" intention = "deny" }                                            | intention
+        key_prefix "" { policy = "write" } key_prefx "prod/" { policy = "read" }                         | key_prefx
+        key_prefix "dev/" { policy = "write" } key_prefx "prod/" { policy = "read" }                     |
         key_prefix { policy = "deny" }                                                                   | has no name
         operator = "write" mesh = "Read"                                                                 | mesh
         key "k" { policy = "deny" Policy = "read" }                                                      | set again
