@@ -120,9 +120,14 @@ record ServerChecks(
 
     /** Explains why there is no election although enough voters seem to respond. */
     private String describeStalemate() {
-        return tolerance(VoterState::storesEntries) < 0
-                ? ""
-                : ", but none can win an election, because a voter has no data";
+        if (tolerance(VoterState::storesEntries) < 0) {
+            return "";
+        }
+        boolean emptied = survey.statuses().stream()
+                .anyMatch(status ->
+                        voters().contains(status.id()) && status.raft().voters().isEmpty());
+        return ", but none can win an election, because a voter has "
+                + (emptied ? "no data" : "missed a membership change");
     }
 
     /** Without a leader, this server's configuration may be outdated, or ahead of every candidate's. */

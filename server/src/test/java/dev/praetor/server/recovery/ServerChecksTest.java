@@ -126,6 +126,19 @@ class ServerChecksTest {
     }
 
     @Test
+    void blamesAMissedMembershipChangeIfEveryVoterHasData() {
+        RaftPosition outdated = Surveys.position(1, 2, "abc", "", "");
+        survey.reports.clear();
+        survey.add("c", outdated).add("a", Surveys.position(1, 9, "bcd", "", ""));
+        assertThat(observe(outdated, false).getFirst())
+                .isEqualTo(Problem.QUORUM_LOST.observed(
+                        "There is no leader: quorum is lost; 2 of 3 voters respond (not b), but none can win an"
+                                + " election, because a voter has missed a membership change",
+                        "b",
+                        "d"));
+    }
+
+    @Test
     void doesNotSayToStartServersThatAreRunning() {
         RaftPosition leaderless = following("", CLUSTER, "ab");
         survey.reports.clear();
