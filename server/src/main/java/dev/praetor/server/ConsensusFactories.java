@@ -26,7 +26,11 @@ final class ConsensusFactories {
     /** Returns the directory of the Raft log and related files, or {@code null} if the log is in memory. */
     static @Nullable Path directory(ServerSettings settings) {
         Path dataDirectory = settings.dataDirectory();
-        return dataDirectory == null ? null : dataDirectory.resolve(DIRECTORY);
+        return dataDirectory == null ? null : directory(dataDirectory);
+    }
+
+    static Path directory(Path dataDirectory) {
+        return dataDirectory.resolve(DIRECTORY);
     }
 
     static ConsensusFactory of(ServerSettings settings, ServerTools tools, FatalErrorHandler fatal) {

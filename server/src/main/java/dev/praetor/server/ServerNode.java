@@ -8,6 +8,7 @@ import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.ExpiryClock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.Consensus;
+import dev.praetor.consensus.ConsensusStartException;
 import dev.praetor.consensus.FatalErrorHandler;
 import dev.praetor.consensus.Leadership;
 import dev.praetor.consensus.jraft.storage.DirectoryLock;
@@ -34,6 +35,7 @@ import dev.praetor.server.dispatch.AclChanges;
 import dev.praetor.server.dispatch.Services;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.endpoint.agentless.AgentlessModule;
+import dev.praetor.server.endpoint.history.HistoryModule;
 import dev.praetor.server.endpoint.peering.PeeringModule;
 import dev.praetor.server.events.PoolBroadcast;
 import dev.praetor.server.failing.FailingEntries;
@@ -60,6 +62,7 @@ import dev.praetor.server.wan.DatacenterRoutes;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.machine.StateMachine;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -250,6 +253,19 @@ public final class ServerNode implements AutoCloseable {
         } catch (RuntimeException failure) {
             threads.close();
             throw failure;
+        }
+    }
+
+    /**
+     * Deletes the history journal if the disk is nearly full, and returns whether it did. Call before a start writes its
+     * first file.
+     */
+    public static boolean makeRoom(Path dataDirectory) {
+        try (DirectoryLock _ = DirectoryLock.forServer(ConsensusFactories.directory(dataDirectory))) {
+            return HistoryModule.makeRoom(dataDirectory);
+        } catch (ConsensusStartException inUse) {
+            // The journal belongs to a running server, and the start will report that.
+            return false;
         }
     }
 

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.interop.agent.ExternalProgram;
+import dev.praetor.interop.agent.MountingLauncher;
 import dev.praetor.interop.agent.TestAgent;
 import dev.praetor.interop.doctor.Doctor.Fix;
 import dev.praetor.interop.fault.cluster.FaultLibrary;

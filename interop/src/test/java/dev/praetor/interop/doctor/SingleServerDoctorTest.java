@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.praetor.base.JavaRuntime;
 import dev.praetor.build.Ports;
 import dev.praetor.interop.agent.ExternalProgram;
+import dev.praetor.interop.agent.MountingLauncher;
 import dev.praetor.interop.agent.TestAgent;
 import dev.praetor.interop.doctor.Doctor.Fix;
 import dev.praetor.interop.snapshot.Tar;

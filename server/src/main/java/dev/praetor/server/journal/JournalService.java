@@ -66,6 +66,20 @@ public final class JournalService implements AutoCloseable {
         maintenance = new Maintenance(journal, settings, directory, expiry);
     }
 
+    /** Deletes a closed journal if the disk is nearly full, and returns whether it did. */
+    public static boolean makeRoom(Path directory) {
+        JournalDirectory disk = new JournalDirectory(directory);
+        if (!disk.isInTheWay()) {
+            return false;
+        }
+        try {
+            disk.clear();
+            return true;
+        } catch (StoreException reportedWhenOpened) {
+            return false;
+        }
+    }
+
     public Journal journal() {
         return journal;
     }

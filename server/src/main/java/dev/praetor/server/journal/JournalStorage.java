@@ -38,10 +38,7 @@ final class JournalStorage {
         if (disk != null) {
             RocksStore store = null;
             try {
-                if (settings.enabled() && disk.isInTheWay()) {
-                    // Raft opens its log next, and needs room for that.
-                    warn(new StoreException(DISK_FULL, null));
-                } else if (settings.enabled()) {
+                if (settings.enabled()) {
                     store = disk.open();
                     JournalWriter opened =
                             newWriter(store, Objects.requireNonNullElseGet(store.manifest(), Manifest::new));

@@ -209,18 +209,4 @@ class JournalLimitsTest {
             assertThat(fixture.valueAt(newest, "small")).isEqualTo("1");
         }
     }
-
-    @Test
-    void aStartOnAFullDiskFreesTheJournalsSpaceBeforeRaftStarts() {
-        try (JournalFixture fixture = new JournalFixture(ROOMY, directory)) {
-            writeBurst(fixture);
-            fixture.stop();
-            fixture.freeBytes = 0;
-            fixture.pauseBackground();
-
-            fixture.restart(ROOMY, fixture.state());
-
-            assertThat(directory).isEmptyDirectory();
-        }
-    }
 }

@@ -44,6 +44,7 @@ import dev.praetor.consensus.FatalErrorHandler;
 import dev.praetor.model.doctor.Advice;
 import dev.praetor.model.doctor.Situation;
 import dev.praetor.protocol.RpcException;
+import dev.praetor.server.ServerNode;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -122,6 +123,8 @@ public final class AgentProcess {
         }
         preloader.awaitNetty();
         Logs logs = Logs.open(config.settings(), "consul", logStream);
+        Path data = config.node().dataDirectory();
+        boolean madeRoom = config.node().server() && data != null && ServerNode.makeRoom(data);
         String nodeId = nodeId(config);
         AgentTls tls = tls(config);
         if (!config.get(LogKeys.JSON)) {
@@ -142,6 +145,9 @@ public final class AgentProcess {
                         .filter(finding -> !finding.fix().isEmpty())
                         .forEach(finding ->
                                 log.atWarn().addKeyValue("fix", finding.fix()).log(finding.message()));
+        if (madeRoom) {
+            log.warn("deleted the history journal, because the disk is nearly full and the Raft log needs the space");
+        }
         config.warnings().forEach(log::warn);
         config.unimplemented().forEach(log::warn);
         ShutdownMode exit;

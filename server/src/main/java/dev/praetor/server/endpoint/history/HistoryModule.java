@@ -42,6 +42,11 @@ public final class HistoryModule implements ServerModule {
                 data == null ? tools.watchExecutor() : diskExecutor());
     }
 
+    /** Deletes a stopped server's journal if the disk is nearly full, and returns whether it did. */
+    public static boolean makeRoom(Path dataDirectory) {
+        return JournalService.makeRoom(dataDirectory.resolve(DIRECTORY));
+    }
+
     /** Its threads end when they are idle. One serves a peer while the other is busy with maintenance. */
     private static Executor diskExecutor() {
         ThreadPoolExecutor pool = new ThreadPoolExecutor(

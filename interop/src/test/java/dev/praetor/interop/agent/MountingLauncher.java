@@ -1,8 +1,5 @@
-package dev.praetor.interop.doctor;
+package dev.praetor.interop.agent;
 
-import dev.praetor.interop.agent.Executable;
-import dev.praetor.interop.agent.ExternalProgram;
-import dev.praetor.interop.agent.Prerequisites;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 
 /** A script that starts the binary with mounts of its own, as in a container. */
-final class MountingLauncher {
+public final class MountingLauncher {
 
     private MountingLauncher() {}
 
@@ -21,7 +18,7 @@ final class MountingLauncher {
      *
      * @param mount a shell command without single quotes
      */
-    static Path write(Path directory, String mount, String javaOptions) throws IOException {
+    public static Path write(Path directory, String mount, String javaOptions) throws IOException {
         ExternalProgram.require("unshare");
         List<String> probe = List.of("unshare", "-rm", "sh", "-c", mount);
         Prerequisites.assume(
