@@ -52,7 +52,7 @@ public final class Voters {
     /**
      * Returns the joint entry of the change that took this node's vote, if a later configuration follows it. That proves
      * that the entry is committed. Returns null if the node is a voter, or its log does not reach back that far. If the
-     * snapshot ends between the two entries, its position stands in for the joint one.
+     * snapshot ends between the two entries, its position is used instead.
      */
     public static @Nullable LogId jointEntryOfDeparture(NodeImpl node) {
         UnlockedNode unlocked = new UnlockedNode(node);
