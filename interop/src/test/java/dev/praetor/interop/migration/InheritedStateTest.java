@@ -101,7 +101,7 @@ class InheritedStateTest {
             Set<String> before = read(consul);
             assertThat(praetor.run("migrate", "check", "-http-addr=" + consul.address("http"))
                             .output())
-                    .contains("Praetor can use every stored object");
+                    .contains("Review policy \"repeats\"");
 
             praetor.run("migrate", "run", "-max-pause=30s", "-settings-checked").assertSuccess();
 

@@ -49,7 +49,8 @@ class InheritedSnapshotTest {
                             .check(consensus.snapshot())
                             .findings())
                     .extracting(Finding::message)
-                    .containsExactly("Praetor can use every stored object");
+                    .containsExactly("Review policy \"repeats\" (a restriction has no effect: a deny in"
+                            + " \"root.operator\" is ignored, because the field is set again)");
             assertThat(consensus
                             .snapshot()
                             .table(ConfigTables.ENTRIES)
