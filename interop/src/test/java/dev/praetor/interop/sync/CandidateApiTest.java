@@ -79,7 +79,7 @@ final class CandidateApiTest {
         try (TestAgent agent = DefaultDenyAgents.server(directory, List.of("-enable-script-checks"))) {
             SyncFixture root = SyncFixture.of(agent, directory);
             String nodeToken =
-                    root.withRules("node 'server' { policy = 'write' }").token();
+                    root.withRules("node 'server' { policy = 'read' }").token();
             String token = root.withRules("service 'shop' { policy = 'write' }").token();
             String register = "/v1/agent/service/register";
             String service = """

@@ -131,9 +131,8 @@ record ConfigReportEndpoints(LocalApi local) {
     }
 
     /**
-     * A trial reads health from the catalog, which misses a warning if the check's token has been revoked. Holding back the
-     * canary's reports keeps such a trial from passing. A critical instance needs no such guard, because the agent
-     * deregisters it.
+     * A trial reads health from the catalog, which misses a warning if the agent has no token that may write it. Holding back
+     * the canary's reports keeps such a trial from passing.
      */
     private Reply<Void> requireSyncedWarnings(Request request, ReportWrite write) {
         ConfigReport report = write.report();
