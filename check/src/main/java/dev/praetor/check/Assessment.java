@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  *   <li><i>Suspicion.</i> A failure after the port has lost its listener makes the check suspect. It keeps its status,
  *       and a second, critical check keeps traffic away, as during a drain. Any success ends the suspicion, and so does a
  *       critical status. A check that tolerates failures is not suspected, because its owner wants to ride out restarts.
- *   <li><i>An early pass.</i> A success lets a critical check pass, if it needs no further successes. If the next regular
- *       probe fails, the program is probably in a crash loop, and gets no other early pass until a regular probe succeeds.
+ *   <li><i>An early pass.</i> A success lets a critical check pass, if it needs no further successes. If the regular
+ *       probes before and after it fail, the program is probably in a crash loop, and gets no other early pass until a regular probe succeeds.
  *       A new check that needs several successes may get the first from an early probe, which shortens its warm-up.
  * </ul>
  *
@@ -109,7 +109,7 @@ final class Assessment {
 
     CheckUpdate onRegular(CheckResult result) {
         boolean failed = result.status().equals(HealthCheck.CRITICAL);
-        refuted = failed && (refuted || passedEarly);
+        refuted = failed && (refuted || (passedEarly && failing));
         passedEarly = false;
         untried = false;
         String next = thresholds.update(result.status());

@@ -376,6 +376,21 @@ class CheckScheduleTest {
     }
 
     @Test
+    void oneCrashSoonAfterTheStartIsNoCrashLoop() {
+        Instance instance = start(TCP + "\"Interval\":\"1h\"").set(true, true);
+        advance(2000);
+        instance.set(false, false);
+        while (instance.starts(true).isEmpty() || !instance.status.equals(CRITICAL)) {
+            advance(1000);
+        }
+
+        instance.set(true, true);
+        advance(1000);
+
+        assertThat(instance.isListed()).isTrue();
+    }
+
+    @Test
     void aWrongEarlyPassIsNotRepeatedUntilARegularProbeSucceeds() {
         Instance instance = start(TCP + "\"Interval\":\"10s\"");
         List<Boolean> listed = new ArrayList<>();
