@@ -213,11 +213,8 @@ public final class ClientBuilder implements PraetorClient.Builder {
             logOut(agents);
             agents.exchanges().close();
             direct.close();
-            // The thread's remaining tasks may still need a worker, for example to renew the token.
-            thread.execute(() -> {
-                stopThread.run();
-                workers.shutdownNow();
-            });
+            workers.shutdownNow();
+            thread.execute(stopThread);
         });
     }
 
