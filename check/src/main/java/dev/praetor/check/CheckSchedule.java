@@ -19,8 +19,11 @@ import org.jspecify.annotations.Nullable;
  *       these probes repeat with a doubling delay, until one succeeds or an interval has passed.
  *   <li>When its port {@linkplain ListenerHistory loses its listener}. The probe is needed because the port may be
  *       forwarded without a listener, as Docker does, or the listener may be back already.
- *   <li>At least once a second while the check is suspect.
+ *   <li>At least once a second while the check is suspect, or its regular probe is overdue.
  * </ul>
+ *
+ * <p>A regular probe is <i>overdue</i> once it has taken {@linkplain ResponseTimes#patience much longer than usual}, until
+ * it ends or an early probe succeeds. The program may hang or only be busy, so the schedule leaves the consequence to the leader.
  *
  * <p><b>The invariant.</b> The regular probes run at the same times, and find the same program, as without early probes.
  * They therefore also stay spread over their interval, even if all checks start or crash together.
@@ -29,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>A regular probe does not wait for an early one. It supersedes that probe, which can then only end a suspicion.
  *   <li>No early probe starts shortly before a regular one, because the program might still be busy or not yet listening
  *       again. Only a suspect's probes start during one, because a regular UDP probe may wait for its whole timeout.
+ *   <li>An overdue probe is joined by early ones only if the timeout fits into the interval. A program that serves one
+ *       request at a time could otherwise still be busy with them when the next regular probe comes.
  * </ul>
  */
 public final class CheckSchedule {
@@ -48,7 +53,17 @@ public final class CheckSchedule {
     /** Keeps differences between times from overflowing. */
     private static final Duration MAXIMUM_INTERVAL = Duration.ofNanos(Long.MAX_VALUE / 4);
 
+    private enum Delay {
+        /** No regular probe is running, or it cannot become overdue. */
+        IGNORED,
+        WATCHED,
+        OVERDUE
+    }
+
     private final long interval;
+    private final boolean watchesDelay;
+    private final boolean probesWhileOverdue;
+    private final ResponseTimes times = new ResponseTimes();
     private final Assessment assessment;
     private final ListenerHistory port;
     private final @Nullable EarlyProbeLimit limit;
@@ -69,9 +84,7 @@ public final class CheckSchedule {
     private boolean superseded;
 
     private long startedAt;
-
-    /** The duration of the fastest successful regular probe, or 0 if there was none. At most a second counts, in case it stalled. */
-    private long latency;
+    private Delay delay = Delay.IGNORED;
 
     private CheckSchedule(
             Probe probe, Assessment assessment, boolean keepsListening, @Nullable EarlyProbeLimit limit, long now) {
@@ -81,6 +94,10 @@ public final class CheckSchedule {
         this.assessment = assessment;
         this.port = new ListenerHistory(keepsListening || assessment.isSuspect(), now);
         this.limit = CheckKind.running(probe).runsCommand() ? null : limit;
+        // Silence is a success for a UDP probe.
+        this.watchesDelay = limit != null && CheckKind.running(probe) != CheckKind.UDP;
+        this.probesWhileOverdue =
+                this.limit != null && probe.effectiveTimeout().compareTo(Duration.ofNanos(interval)) <= 0;
         this.allowance = new EarlyProbeLimit.Allowance(now);
         this.heldUntil = now;
         this.repeatsUntil = now;
@@ -164,10 +181,27 @@ public final class CheckSchedule {
         return limit != null;
     }
 
+    public boolean isOverdue() {
+        return delay == Delay.OVERDUE;
+    }
+
+    /** Returns the time after which a probe is overdue, for a caller that runs one probe at a time and watches it itself. */
+    public long patienceNanos() {
+        return times.patience();
+    }
+
+    /** Returns whether an overdue probe is evidence against the instance. Without an earlier success, it may be usual. */
+    public boolean suspectsDelay() {
+        return times.isKnown() && assessment.isSuspectable() && !assessment.isSuspect();
+    }
+
     /** Returns when to call {@link #begin}, or nothing if only the end of a running probe can change that. */
     public OptionalLong dueNanos() {
         if (fitsEarlyProbe(pendingAt)) {
             return OptionalLong.of(pendingAt);
+        }
+        if (delay == Delay.WATCHED) {
+            return OptionalLong.of(startedAt + times.patience());
         }
         return regularRuns ? OptionalLong.empty() : OptionalLong.of(regularAt);
     }
@@ -175,7 +209,11 @@ public final class CheckSchedule {
     private boolean fitsEarlyProbe(long at) {
         return pending != null
                 && !earlyRuns
-                && (regularRuns ? assessment.isSuspect() : regularAt - at >= latency + port.recoveryNanos());
+                && (regularRuns ? awaitsRecovery() : regularAt - at >= times.fastest() + port.recoveryNanos());
+    }
+
+    private boolean awaitsRecovery() {
+        return assessment.isSuspect() || (isOverdue() && probesWhileOverdue);
     }
 
     /** Returns the probe to start now, which must end in {@link #finish}. If there is none, {@link #dueNanos} may have moved. */
@@ -185,7 +223,15 @@ public final class CheckSchedule {
             superseded = earlyRuns;
             startedAt = now;
             pendingAt = now + SECOND / 2;
+            delay = watchesDelay && suspectsDelay() ? Delay.WATCHED : Delay.IGNORED;
             return ProbeReason.REGULAR;
+        }
+        if (delay == Delay.WATCHED && now - startedAt >= times.patience()) {
+            delay = Delay.OVERDUE;
+            if (probesWhileOverdue) {
+                repeatsFrom = now - SECOND;
+                schedule(ProbeReason.REPEAT, now);
+            }
         }
         ProbeReason reason = pending;
         if (reason == null || limit == null || now - pendingAt < 0) {
@@ -214,14 +260,15 @@ public final class CheckSchedule {
             superseded = earlyRuns;
             regularAt = now + interval + shift;
             shift = 0;
-            if (!failed && (latency == 0 || now - startedAt < latency)) {
-                latency = Math.min(now - startedAt, SECOND);
+            delay = Delay.IGNORED;
+            if (!failed) {
+                times.add(now - startedAt);
             }
             update = assessment.onRegular(result);
         } else {
             earlyRuns = false;
-            if (superseded && (failed || !assessment.isSuspect())) {
-                if (pending == null && assessment.isSuspect()) {
+            if (superseded && (failed || !awaitsRecovery())) {
+                if (pending == null && awaitsRecovery()) {
                     repeat(now);
                 }
                 return null;
@@ -230,6 +277,7 @@ public final class CheckSchedule {
         }
         pending = null;
         if (!failed) {
+            delay = Delay.IGNORED;
             repeatsUntil = now;
             if (reason != ProbeReason.LOSS) {
                 port.onSuccess(now);
@@ -249,8 +297,8 @@ public final class CheckSchedule {
 
     private void repeat(long now) {
         long doubled = Math.max(FIRST_REPEAT, now - repeatsFrom);
-        long at = now + (assessment.isSuspect() ? Math.min(doubled, SECOND) : doubled);
-        if (assessment.isSuspect() || at - repeatsUntil < 0) {
+        long at = now + (awaitsRecovery() ? Math.min(doubled, SECOND) : doubled);
+        if (awaitsRecovery() || at - repeatsUntil < 0) {
             schedule(ProbeReason.REPEAT, at);
         }
     }

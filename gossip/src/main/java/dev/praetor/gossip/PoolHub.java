@@ -25,4 +25,14 @@ public final class PoolHub implements PoolListener {
     public void event(UserEvent event) {
         listeners.forEach(listener -> Tasks.run("gossip_listener", () -> listener.event(event)));
     }
+
+    @Override
+    public void suspected(String member) {
+        listeners.forEach(listener -> Tasks.run("gossip_listener", () -> listener.suspected(member)));
+    }
+
+    @Override
+    public void refuted(String member) {
+        listeners.forEach(listener -> Tasks.run("gossip_listener", () -> listener.refuted(member)));
+    }
 }

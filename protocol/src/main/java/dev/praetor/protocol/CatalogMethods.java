@@ -21,6 +21,8 @@ import dev.praetor.model.catalog.IndexedServiceNodes;
 import dev.praetor.model.catalog.IndexedServiceNodesCodec;
 import dev.praetor.model.catalog.IndexedServices;
 import dev.praetor.model.catalog.IndexedServicesCodec;
+import dev.praetor.model.catalog.OverdueProbes;
+import dev.praetor.model.catalog.OverdueProbesCodec;
 import dev.praetor.model.catalog.RegisterRequest;
 import dev.praetor.model.catalog.RegisterRequestCodec;
 import dev.praetor.model.maintenance.MaintenanceReply;
@@ -82,6 +84,15 @@ public final class CatalogMethods {
             Routing.write(),
             HealthUpdateCodec.INSTANCE,
             Codecs.BOOL);
+
+    /** Gives the leader evidence on which it may suspect the node's instances. A Praetor extension. */
+    public static final Method<OverdueProbes, Nothing> OVERDUE = new Method<>(
+            "Catalog.Overdue",
+            PermissionRules.of(PermissionRule.require(NODE, WRITE, OverdueProbes::node)),
+            RateClass.WRITE,
+            Routing.<OverdueProbes>write().harmlessToRepeat(),
+            OverdueProbesCodec.INSTANCE,
+            new NothingCodec());
 
     /** Permanently removes a service instance or node. A Praetor extension. */
     public static final Method<RemoveRequest, RemoveReply> REMOVE = new Method<>(

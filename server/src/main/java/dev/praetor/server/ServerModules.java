@@ -48,6 +48,7 @@ import dev.praetor.server.replicas.ReplicaModule;
 import dev.praetor.server.restart.RestartModule;
 import dev.praetor.server.restart.RestartWindows;
 import dev.praetor.server.settings.ServerSettings;
+import dev.praetor.server.suspicion.SuspicionModule;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -78,7 +79,8 @@ final class ServerModules {
         history = new HistoryModule(settings, tools);
         DeletionBackup deletionBackup =
                 new DeletionBackup(history.journal(), settings.history().enabled());
-        probes = new ProbeModule(agentless, tools.clock(), tools.timers(), tools.random());
+        SuspicionModule suspicions = new SuspicionModule(restarts::covers);
+        probes = new ProbeModule(agentless, suspicions, tools.clock(), tools.timers(), tools.random());
         peering = new PeeringModule(extensions.peeringEnabled(), extensions.peerStreams());
         replicas = new ReplicaModule(tools);
         GatewayModule gateways = new GatewayModule();
@@ -106,7 +108,8 @@ final class ServerModules {
                 (registry, context) -> context.replication().forEachLeaderTask(registry::leaderTask),
                 backups,
                 new CaModule(),
-                new CatalogModule(maintenance),
+                suspicions,
+                new CatalogModule(maintenance, suspicions::holds),
                 agentless,
                 probes,
                 new CoordinateModule(),

@@ -66,6 +66,14 @@ public final class FakeGossip {
         change(member, MemberStatus.ALIVE, MemberEvent.Kind.JOINED);
     }
 
+    public void suspect(String name) {
+        hubs.forEach(hub -> hub.suspected(name));
+    }
+
+    public void refute(String name) {
+        hubs.forEach(hub -> hub.refuted(name));
+    }
+
     public void failed(String name) {
         change(member(name), MemberStatus.FAILED, MemberEvent.Kind.FAILED);
     }

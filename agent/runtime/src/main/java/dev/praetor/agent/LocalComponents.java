@@ -118,7 +118,17 @@ public final class LocalComponents implements AutoCloseable {
         this.clock = clock;
         this.random = random;
         CheckFactory factory = new CheckFactory(
-                checkSettings, node, state, store, router, tokens::ofRequests, timers, clock, blocking, random);
+                checkSettings,
+                node,
+                state,
+                store,
+                router,
+                tokens::ofRequests,
+                tokens::ofAgent,
+                timers,
+                clock,
+                blocking,
+                random);
         checks = new RunningChecks(checkSettings, factory);
         antiEntropy = new AntiEntropy(
                 syncSettings,

@@ -67,6 +67,14 @@ final class Announcer {
         guarded(() -> listener.event(event));
     }
 
+    void suspected(String name) {
+        guarded(() -> listener.suspected(name));
+    }
+
+    void refuted(String name) {
+        guarded(() -> listener.refuted(name));
+    }
+
     /** A listener that throws must not stop gossip. */
     private void guarded(Runnable call) {
         try {

@@ -180,6 +180,16 @@ final class SerfDelegate implements Delegate {
     }
 
     @Override
+    public void suspected(String name) {
+        core.announcer.suspected(name);
+    }
+
+    @Override
+    public void refuted(String name) {
+        core.announcer.refuted(name);
+    }
+
+    @Override
     public void conflict(Node known, Node other) {
         if (!core.isClosed()) {
             conflicts.conflict(known, other);

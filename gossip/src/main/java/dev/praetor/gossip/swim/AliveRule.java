@@ -265,6 +265,9 @@ final class AliveRule {
             known.state(Node.State.ALIVE, context.thread.nanoTime());
         }
         context.observer.count(MemberlistObserver.Counter.ALIVE_MESSAGES, 1);
+        if (before == Node.State.SUSPECT) {
+            context.delegate.refuted(known.name);
+        }
         if (before == Node.State.DEAD || before == Node.State.LEFT) {
             context.delegate.joined(known.view());
         } else if (metaChanged) {

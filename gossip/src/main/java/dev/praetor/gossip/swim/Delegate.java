@@ -37,6 +37,12 @@ public interface Delegate {
 
     void updated(Node node);
 
+    /** Called when a node that is in contact with the pool accuses another, and again for each confirmation. */
+    default void suspected(String name) {}
+
+    /** Called when a suspect is alive again. */
+    default void refuted(String name) {}
+
     /** Called when another node claims the name of a known node. */
     void conflict(Node known, Node other);
 

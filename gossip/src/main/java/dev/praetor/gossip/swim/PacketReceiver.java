@@ -95,7 +95,7 @@ final class PacketReceiver {
             case Ack ack -> rules.responses().dispatch(ack, arrived.nanos());
             case Nack nack -> rules.responses().dispatch(nack);
             case Alive alive -> rules.alive().apply(alive);
-            case Suspect suspect -> rules.suspect().apply(suspect);
+            case Suspect suspect -> rules.suspect().accuse(suspect);
             case Dead dead -> rules.dead().apply(dead);
             case UserMessage user -> context.delegate.message(user.content().array(), arrived.from());
             case ErrorMessage ignored -> throw new IllegalStateException("unexpected error message in a packet");

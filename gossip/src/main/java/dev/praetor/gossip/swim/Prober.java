@@ -33,7 +33,7 @@ final class Prober {
             context.observer.sample(MemberlistObserver.Distribution.PROBE, (context.thread.nanoTime() - started) / 1e6);
             if (failed) {
                 context.log.info("Suspect " + node.name + " has failed, no acks received");
-                suspicions.apply(new Suspect(node.incarnation(), node.name, context.settings.name()));
+                suspicions.accuse(new Suspect(node.incarnation(), node.name, context.settings.name()));
             }
         });
         running = probe;

@@ -29,6 +29,7 @@ import java.util.function.BooleanSupplier;
 final class SuspectRule {
 
     private static final int MAX_TIMEOUT_MULTIPLIER = 6;
+    private static final int SCORE_AFTER_ONE_FAILURE = 1;
 
     private final PoolContext context;
     private final Refutation refutation;
@@ -44,6 +45,30 @@ final class SuspectRule {
         this.refutation = refutation;
         this.deadRule = deadRule;
         this.sendAlive = sendAlive;
+    }
+
+    /** Handles the accusation of this node's probe or another's, and tells the delegate if the accuser is credible. */
+    void accuse(Suspect suspect) {
+        apply(suspect);
+        NodeRecord node = context.nodes.get(suspect.node());
+        if (node != null
+                && node.state() == Node.State.SUSPECT
+                && node.incarnation() == suspect.incarnation()
+                && isCredible(suspect.from())) {
+            context.delegate.suspected(node.name);
+        }
+    }
+
+    /** A node that is cut off, or has just returned, accuses healthy nodes. */
+    private boolean isCredible(String accuser) {
+        if (context.isSelf(accuser)) {
+            return context.awareness.score() <= SCORE_AFTER_ONE_FAILURE;
+        }
+        NodeRecord peer = context.nodes.get(accuser);
+        return peer != null
+                && peer.state() == Node.State.ALIVE
+                && context.thread.nanoTime() - peer.changedNanos()
+                        > limits().min().toNanos();
     }
 
     void apply(Suspect suspect) {

@@ -29,6 +29,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests small pools in virtual time (wire-gossip.md sections 4 to 6). */
 final class MemberlistTest {
@@ -106,6 +108,52 @@ final class MemberlistTest {
             assertThat(member.delegate.events).hasSize(5).allMatch(event -> event.startsWith("joined"));
             assertThat(member.delegate.roundTrips).isNotEmpty();
         }
+    }
+
+    @Test
+    void aSilentNodeIsReportedBeforeItsVerdictAndAgainWhenItRefutes() {
+        List<Member> members = pool(5);
+        RecordingDelegate observer = members.getFirst().delegate;
+
+        members.getLast().host.pause();
+        while (observer.suspicions.isEmpty()) {
+            assertThat(observer.events).doesNotContain("left n5");
+            network.step();
+        }
+        members.getLast().host.resume();
+        network.advance(Duration.ofSeconds(3));
+
+        assertThat(observer.suspicions).startsWith("suspected n5").endsWith("refuted n5");
+        assertThat(observer.events).doesNotContain("left n5");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 6, 10, 20})
+    void theAccusationsOfANodeThatWasCutOffAreNotReported(int seconds) {
+        List<Member> members = pool(5);
+        InetAddress isolated = address(5).getAddress();
+        for (int number = 1; number < 5; number++) {
+            network.cut(isolated, address(number).getAddress());
+            network.cut(address(number).getAddress(), isolated);
+        }
+
+        network.advance(Duration.ofSeconds(seconds));
+        network.heal();
+        network.advance(Duration.ofSeconds(3));
+
+        assertThat(members.getFirst().delegate.suspicions)
+                .filteredOn(event -> event.startsWith("suspected"))
+                .isSubsetOf("suspected n5");
+    }
+
+    @Test
+    void losingOnePercentOfThePacketsRaisesNoSuspicion() {
+        List<Member> members = pool(20);
+
+        network.conditions(new SimulatedNetwork.Conditions(0.01, 0, Duration.ofMillis(1), Duration.ofMillis(5)));
+        network.advance(Duration.ofMinutes(30));
+
+        assertThat(members.getFirst().delegate.suspicions).isEmpty();
     }
 
     @Test

@@ -14,11 +14,24 @@ class RecordingDelegate implements Delegate {
     /** The node events in order, such as {@code joined a}. */
     final List<String> events = new ArrayList<>();
 
+    /** The credible accusations and their refutations, such as {@code suspected a}. */
+    final List<String> suspicions = new ArrayList<>();
+
     final List<String> messages = new ArrayList<>();
     final List<Duration> roundTrips = new ArrayList<>();
     byte[] meta = {};
     Function<Node, @Nullable String> rejection = node -> null;
     final List<byte[]> queued = new ArrayList<>();
+
+    @Override
+    public void suspected(String name) {
+        suspicions.add("suspected " + name);
+    }
+
+    @Override
+    public void refuted(String name) {
+        suspicions.add("refuted " + name);
+    }
 
     @Override
     public byte[] meta(int limit) {

@@ -7,10 +7,14 @@ import dev.praetor.build.Ports;
 import dev.praetor.interop.agent.ExternalProgram;
 import dev.praetor.interop.agent.TestAgent;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,7 +41,7 @@ final class EarlyProbesTest {
         programs.add(new ProcessBuilder("python3", "-m", "http.server", "--bind", "127.0.0.1", Integer.toString(port))
                 .directory(directory.toFile())
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .redirectError(directory.resolve("requests").toFile())
                 .start());
     }
 
@@ -85,6 +89,48 @@ final class EarlyProbesTest {
 
     private static String metrics(TestAgent agent) {
         return agent.get("/v1/agent/metrics?format=prometheus").body();
+    }
+
+    /** The timeout is far longer than the test, so no status can change. */
+    @Test
+    void aHangKeepsTrafficFromHalfOfAService() throws Exception {
+        startProgram();
+        try (TestAgent agent = TestAgent.dev(directory, List.of())) {
+            for (String id : List.of("web1", "web2")) {
+                put(agent, "agent/service/register", """
+                    {"ID": "%s", "Name": "web", "Check": {"HTTP": "http://localhost:%d/?%1$s", "Interval": "1s", "Timeout": "1h"}}
+                    """.formatted(id, port));
+            }
+            Supplier<Integer> listed =
+                    () -> agent.get("/v1/health/service/web?passing").body().split("\"Checks\"", -1).length - 1;
+            // A check is watched once a regular probe has succeeded, and the log has a line for each request.
+            await().until(() -> listed.get() == 2
+                    && Stream.of("?web1", "?web2")
+                            .allMatch(id ->
+                                    requests().filter(line -> line.contains(id)).count() > 2));
+
+            signal("STOP");
+            await().until(() -> listed.get() == 1);
+            assertThat(check(agent, "web"))
+                    .containsOnlyOnce("\"Status\":\"critical")
+                    .contains("_suspect:_silent:service:web");
+
+            signal("CONT");
+            await().until(() -> listed.get() == 2);
+        }
+    }
+
+    private Stream<String> requests() {
+        try {
+            return Files.readAllLines(directory.resolve("requests")).stream();
+        } catch (IOException cause) {
+            throw new UncheckedIOException(cause);
+        }
+    }
+
+    private void signal(String name) throws IOException, InterruptedException {
+        String command = "kill -" + name + " " + programs.getFirst().pid();
+        assertThat(new ProcessBuilder("sh", "-c", command).start().waitFor()).isZero();
     }
 
     @Test

@@ -1,13 +1,18 @@
 package dev.praetor.server.probe;
 
+import static dev.praetor.base.Lists.orEmpty;
+
 import dev.praetor.check.CheckResult;
 import dev.praetor.model.catalog.HealthCheck;
+import dev.praetor.model.probe.ProbeDelay;
 import dev.praetor.model.probe.ProbeOrder;
 import dev.praetor.model.probe.ProbeReport;
+import dev.praetor.model.probe.ProbeReports;
 import dev.praetor.server.agentless.OutputMemory;
 import dev.praetor.server.endpoint.agentless.AgentlessModule;
 import dev.praetor.server.leader.TaskSchedule;
 import dev.praetor.server.module.ServerContext;
+import dev.praetor.server.suspicion.SuspicionTask;
 import dev.praetor.state.catalog.CheckKey;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,6 +40,9 @@ import org.slf4j.LoggerFactory;
  * becomes the owner. Otherwise, or if all other servers are lost, the failure is accepted. Warnings count as failures,
  * because {@code FailuresBeforeWarning} turns failed probes into warnings.
  *
+ * <p>A silent target would take two timeouts, so the second opinion starts as soon as the owner's probe is overdue. If it is
+ * overdue too, or has failed, the check is in doubt.
+ *
  * <p>Owners are chosen by rendezvous hashing, so a new leader makes the same choice, and the loss of a server moves
  * only that server's checks.
  */
@@ -44,6 +52,7 @@ final class ProbeCoordinator implements WorkerLink.Listener {
 
     private final ServerContext context;
     private final AgentlessModule agentless;
+    private final SuspicionTask suspicions;
     private final ProbeCalls calls;
     private final TaskSchedule schedule;
     private final Consumer<CheckKey> refresh;
@@ -89,6 +98,13 @@ final class ProbeCoordinator implements WorkerLink.Listener {
         @Nullable
         Order secondOpinion;
 
+        /** The second opinion, if it came while the owner's probe was still running. It has no output. */
+        @Nullable
+        CheckResult earlyOpinion;
+
+        /** Whether the owner's probe is overdue, and that is evidence against the instance. */
+        boolean suspicious;
+
         /** The number of second opinions so far, and the time of the last. */
         int opinions;
 
@@ -110,11 +126,13 @@ final class ProbeCoordinator implements WorkerLink.Listener {
     ProbeCoordinator(
             ServerContext context,
             AgentlessModule agentless,
+            SuspicionTask suspicions,
             ProbeCalls calls,
             Executor executor,
             Consumer<CheckKey> refresh) {
         this.context = context;
         this.agentless = agentless;
+        this.suspicions = suspicions;
         this.calls = calls;
         this.schedule = new TaskSchedule(context.timers(), executor);
         this.refresh = refresh;
@@ -244,9 +262,34 @@ final class ProbeCoordinator implements WorkerLink.Listener {
     }
 
     @Override
-    public void reported(List<ProbeReport> reports) {
-        reports.forEach(this::onReport);
+    public void reported(ProbeReports response) {
+        orEmpty(response.reports()).forEach(this::onReport);
+        orEmpty(response.delays()).forEach(this::onDelay);
         healthy.forEach(WorkerLink::flush);
+    }
+
+    private void onDelay(ProbeDelay delay) {
+        Assignment check = byOrder.get(delay.id());
+        if (check == null || check.failure != null || check.isCritical()) {
+            return;
+        }
+        if (check.secondOpinion != null && check.secondOpinion.id() == delay.id()) {
+            doubtIf(delay.overdue(), check);
+        } else if (delay.overdue()) {
+            check.suspicious = delay.suspicious();
+            check.earlyOpinion = null;
+            requestSecondOpinion(check);
+            doubtIf(alone, check);
+        } else {
+            suspicions.refute(check.key);
+            forgetFailure(check);
+        }
+    }
+
+    private void doubtIf(boolean confirmed, Assignment check) {
+        if (confirmed && check.suspicious) {
+            suspicions.raise(check.key, SuspicionTask.LONG_LEASE);
+        }
     }
 
     private void onReport(ProbeReport report) {
@@ -261,13 +304,28 @@ final class ProbeCoordinator implements WorkerLink.Listener {
         CheckResult result = new CheckResult(report.status().intern(), report.output(), report.inconclusive());
         Order opinion = check.secondOpinion;
         if (opinion != null && opinion.id() == report.id()) {
-            onSecondOpinion(check, opinion.link(), result);
+            if (check.failure == null) {
+                onEarlyOpinion(check, result);
+            } else {
+                onSecondOpinion(check, opinion.link(), result);
+            }
         } else if (result.status().equals(HealthCheck.PASSING) || isBetter(result.status(), check.status)) {
             accept(check, result);
         } else if (check.failure == null) {
             onFailure(check, result);
         } else {
             setFailure(check, result);
+        }
+    }
+
+    /** A success is not kept, because the target may fail before the owner's probe does. */
+    private void onEarlyOpinion(Assignment check, CheckResult opinion) {
+        if (opinion.status().equals(HealthCheck.CRITICAL)) {
+            check.earlyOpinion = new CheckResult(opinion.status(), "", opinion.inconclusive());
+            doubtIf(!opinion.inconclusive(), check);
+        } else {
+            suspicions.refute(check.key);
+            forgetFailure(check);
         }
     }
 
@@ -295,7 +353,9 @@ final class ProbeCoordinator implements WorkerLink.Listener {
                 && !isBetter(check.status, failure.status())
                 && failure.inconclusive() == check.inconclusive) {
             acceptFailure(check);
-        } else {
+        } else if (check.secondOpinion != null && check.earlyOpinion != null) {
+            onSecondOpinion(check, check.secondOpinion.link(), check.earlyOpinion);
+        } else if (check.secondOpinion == null || !healthy.contains(check.secondOpinion.link())) {
             requestSecondOpinion(check);
         }
     }
@@ -310,7 +370,7 @@ final class ProbeCoordinator implements WorkerLink.Listener {
             WorkerLink second = others.get(Math.floorMod(check.opinions, others.size()));
             check.secondOpinion =
                     send(check, second, new ProbeOrder(++lastOrder, check.definition, "", true, false, false));
-        } else if (alone) {
+        } else if (alone && check.failure != null) {
             acceptFailure(check);
         }
     }
@@ -327,6 +387,7 @@ final class ProbeCoordinator implements WorkerLink.Listener {
                             failure.status(), failure.output(), failure.inconclusive() || opinion.inconclusive()));
             return;
         }
+        suspicions.refute(check.key);
         check.handedOver = true;
         // Without the delay, a target that fails every other request would be probed in a tight loop.
         assign(check, second, !check.isCritical());
@@ -337,6 +398,9 @@ final class ProbeCoordinator implements WorkerLink.Listener {
     }
 
     private void accept(Assignment check, CheckResult result) {
+        if (check.suspicious && !result.status().equals(HealthCheck.CRITICAL)) {
+            suspicions.refute(check.key);
+        }
         forgetFailure(check);
         if (result.inconclusive() && !check.inconclusive) {
             LOG.atWarn()
@@ -364,6 +428,11 @@ final class ProbeCoordinator implements WorkerLink.Listener {
     private void forgetFailure(Assignment check) {
         cancel(check.secondOpinion);
         check.secondOpinion = null;
+        check.earlyOpinion = null;
+        if (check.suspicious) {
+            check.suspicious = false;
+            suspicions.expireIn(check.key, SuspicionTask.SHORT_LEASE);
+        }
         setFailure(check, null);
     }
 

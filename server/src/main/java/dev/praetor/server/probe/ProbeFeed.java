@@ -8,6 +8,7 @@ import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.Node;
 import dev.praetor.server.endpoint.agentless.AgentlessModule;
 import dev.praetor.server.module.ServerContext;
+import dev.praetor.server.suspicion.SuspicionTask;
 import dev.praetor.state.ChangeSet;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.agentless.CheckDefinitions;
@@ -46,7 +47,12 @@ final class ProbeFeed {
     private boolean suspended;
     private boolean closed;
 
-    ProbeFeed(ServerContext context, AgentlessModule agentless, ProbeCalls calls, Executor leaderExecutor) {
+    ProbeFeed(
+            ServerContext context,
+            AgentlessModule agentless,
+            SuspicionTask suspicions,
+            ProbeCalls calls,
+            Executor leaderExecutor) {
         this.context = context;
         this.agentless = agentless;
         this.executor = task -> leaderExecutor.execute(() -> {
@@ -54,7 +60,7 @@ final class ProbeFeed {
                 task.run();
             }
         });
-        this.coordinator = new ProbeCoordinator(context, agentless, calls, executor, this::refresh);
+        this.coordinator = new ProbeCoordinator(context, agentless, suspicions, calls, executor, this::refresh);
         this.external = new ExternalChecks(agentless.tracker(), coordinator);
     }
 

@@ -1,6 +1,7 @@
 package dev.praetor.server.probe;
 
 import dev.praetor.base.time.Timers;
+import dev.praetor.check.CheckKind;
 import dev.praetor.check.CheckResult;
 import dev.praetor.check.CheckSchedule;
 import dev.praetor.check.CheckType;
@@ -13,6 +14,7 @@ import dev.praetor.check.ProbeReason;
 import dev.praetor.check.StoredChecks;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.OtherRole;
+import dev.praetor.model.probe.ProbeDelay;
 import dev.praetor.model.probe.ProbeOrder;
 import dev.praetor.model.probe.ProbeReport;
 import dev.praetor.state.table.HeapSize;
@@ -43,18 +45,24 @@ final class ProbeJob {
     Timers.Timeout nextRun = () -> {};
 
     private final String definition;
+
+    /** Silence is a success for a UDP probe. */
+    private final boolean expectsResponse;
+
     private final CheckSchedule schedule;
     private ProbeReason running = ProbeReason.REGULAR;
     private String reportedStatus = "";
     private boolean reportedInconclusive;
     private boolean reportedOtherRole;
     private long reportedNanos;
+    private boolean overdue;
 
     /** @param decoded the order's definition, which is valid */
     ProbeJob(ProbeOrder order, CheckType decoded, CheckSchedule schedule) {
         id = order.id();
         once = order.once();
         definition = order.definition();
+        expectsResponse = CheckKind.running(decoded.probe()) != CheckKind.UDP;
         runBytes = 2 * HeapSize.of(decoded);
         this.schedule = schedule;
     }
@@ -71,6 +79,24 @@ final class ProbeJob {
             running = reason;
         }
         return reason != null;
+    }
+
+    /** Returns the news for the leader if the run has just become overdue, and otherwise null. */
+    @Nullable
+    ProbeDelay onRunning(long elapsedNanos) {
+        if (overdue || !expectsResponse || running != ProbeReason.REGULAR || elapsedNanos < schedule.patienceNanos()) {
+            return null;
+        }
+        overdue = true;
+        return new ProbeDelay(id, true, schedule.suspectsDelay());
+    }
+
+    /** Returns the news for the leader if the run that has ended was overdue, and otherwise null. */
+    @Nullable
+    ProbeDelay onEnd() {
+        boolean wasOverdue = overdue;
+        overdue = false;
+        return wasOverdue ? new ProbeDelay(id, false, false) : null;
     }
 
     /** Decodes the definition for one run. */

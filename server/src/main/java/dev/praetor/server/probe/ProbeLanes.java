@@ -5,11 +5,13 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.ObjLongConsumer;
 
 /**
  * Limits concurrent probes so that slow targets cannot starve the others. A job whose last run was slow waits in a
@@ -99,6 +101,18 @@ final class ProbeLanes<J> {
         if (!fast.waiting.isEmpty()) {
             fast.running.replaceAll(
                     (_, run) -> run.phase() == Phase.RUNNING && isSlow(run) ? run.aborted(Phase.PREEMPTED) : run);
+        }
+    }
+
+    /** Passes each running job to an action, with the nanoseconds since its start. */
+    void forEachRunning(ObjLongConsumer<J> action) {
+        long now = clock.nanoTime();
+        for (Lane lane : List.of(fast, slow)) {
+            lane.running.forEach((job, run) -> {
+                if (run.phase() == Phase.RUNNING) {
+                    action.accept(job, now - run.startedNanos());
+                }
+            });
         }
     }
 

@@ -9,21 +9,25 @@ import dev.praetor.server.module.CommitListeners;
 import dev.praetor.server.module.ModuleRegistry;
 import dev.praetor.server.module.ServerContext;
 import dev.praetor.server.module.ServerModule;
+import dev.praetor.server.suspicion.SuspicionModule;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** Runs checks on the servers. Must be listed after the {@link AgentlessModule}. Thread-safe. */
+/** Runs checks on the servers. Must be listed after the {@link AgentlessModule} and the {@link SuspicionModule}. Thread-safe. */
 public final class ProbeModule implements ServerModule {
 
     private final AgentlessModule agentless;
+    private final SuspicionModule suspicions;
     private final ProbeWorker worker;
 
     /** Null unless this server is the leader. */
     private volatile @Nullable ProbeFeed feed;
 
-    public ProbeModule(AgentlessModule agentless, Clock clock, Timers timers, RandomGenerator random) {
+    public ProbeModule(
+            AgentlessModule agentless, SuspicionModule suspicions, Clock clock, Timers timers, RandomGenerator random) {
         this.agentless = agentless;
+        this.suspicions = suspicions;
         this.worker = new ProbeWorker(clock, timers, random);
     }
 
@@ -42,7 +46,7 @@ public final class ProbeModule implements ServerModule {
         registry.leaderTask("probes", executor -> new LeaderTask() {
             @Override
             public void start(long term) {
-                ProbeFeed started = new ProbeFeed(context, agentless, calls, executor);
+                ProbeFeed started = new ProbeFeed(context, agentless, suspicions.task(), calls, executor);
                 feed = started;
                 started.start();
             }

@@ -15,6 +15,7 @@ import dev.praetor.check.EarlyProbeLimit;
 import dev.praetor.check.Output;
 import dev.praetor.check.StoredChecks;
 import dev.praetor.model.catalog.HealthCheck;
+import dev.praetor.model.probe.ProbeDelay;
 import dev.praetor.model.probe.ProbeOrder;
 import dev.praetor.model.probe.ProbeReport;
 import dev.praetor.model.probe.ProbeReports;
@@ -128,6 +129,7 @@ final class ProbeWorker {
         outputMaxSize = request.outputMaxSize();
         orEmpty(request.stop()).forEach(order -> stop(order.id()));
         orEmpty(request.start()).forEach(this::start);
+        lanes.forEachRunning((job, elapsed) -> reportDelay(job.onRunning(elapsed)));
         lanes.preemptSlowRuns();
         memory.set((long) BYTES_PER_JOB * jobs.size());
         return unsent.take();
@@ -222,6 +224,13 @@ final class ProbeWorker {
         }
         if (report != null) {
             unsent.put(report);
+        }
+        reportDelay(job.onEnd());
+    }
+
+    private synchronized void reportDelay(@Nullable ProbeDelay delay) {
+        if (delay != null) {
+            unsent.put(delay);
         }
     }
 }

@@ -1,17 +1,22 @@
 package dev.praetor.server.probe;
 
+import dev.praetor.model.probe.ProbeDelay;
 import dev.praetor.model.probe.ProbeReport;
 import dev.praetor.model.probe.ProbeReports;
 import dev.praetor.server.agentless.OutputMemory;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SequencedMap;
 
-/** The latest report of each job, until the leader collects it. Bounded in bytes. Guarded by the worker's lock. */
+/** The latest report and delay of each job, until the leader collects it. Bounded in bytes. Guarded by the worker's lock. */
 final class UnsentReports {
 
     private final OutputMemory outputs;
     private final SequencedMap<Long, ProbeReport> reports = new LinkedHashMap<>();
+
+    private final Map<Long, ProbeDelay> delays = new HashMap<>();
 
     UnsentReports(long limit) {
         outputs = new OutputMemory(limit);
@@ -27,7 +32,12 @@ final class UnsentReports {
         }
     }
 
+    void put(ProbeDelay delay) {
+        delays.put(delay.id(), delay);
+    }
+
     void remove(long id) {
+        delays.remove(id);
         ProbeReport removed = reports.remove(id);
         if (removed != null) {
             outputs.release(removed.output());
@@ -38,11 +48,16 @@ final class UnsentReports {
     ProbeReports take() {
         List<ProbeReport> batch = Batches.take(reports, ProbeReport::output);
         batch.forEach(report -> outputs.release(report.output()));
-        return new ProbeReports(batch, !reports.isEmpty());
+        List<ProbeDelay> due = delays.values().stream()
+                .filter(delay -> !reports.containsKey(delay.id()))
+                .toList();
+        due.forEach(delay -> delays.remove(delay.id()));
+        return new ProbeReports(batch, !reports.isEmpty(), due);
     }
 
     void clear() {
         reports.clear();
+        delays.clear();
         outputs.releaseAll();
     }
 }

@@ -1,12 +1,9 @@
 package dev.praetor.server.probe;
 
-import static dev.praetor.base.Lists.orEmpty;
-
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.agentless.AgentlessSettings;
 import dev.praetor.model.probe.ProbeOrder;
-import dev.praetor.model.probe.ProbeReport;
 import dev.praetor.model.probe.ProbeReports;
 import dev.praetor.model.probe.ProbeSession;
 import dev.praetor.model.probe.ProbeStop;
@@ -44,7 +41,7 @@ final class WorkerLink {
         /** The server has no orders and now accepts them. */
         void opened(WorkerLink link);
 
-        void reported(List<ProbeReport> reports);
+        void reported(ProbeReports response);
     }
 
     final String server;
@@ -140,7 +137,7 @@ final class WorkerLink {
 
     private void onSynced(ProbeReports response) {
         ticksLeft = MAX_SILENT_TICKS;
-        listener.reported(orEmpty(response.reports()));
+        listener.reported(response);
         if (response.more() || hasUnsentOrders()) {
             send();
         }

@@ -40,7 +40,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Three in-memory servers whose probes reach simulated targets. A check's ID is also its service and its target. */
+/** Three in-memory servers whose probes reach simulated targets. A check's ID is also its target and, up to a hyphen, its service. */
 final class ProbeCluster implements AutoCloseable {
 
     static final Duration UPDATE_INTERVAL = Duration.ofSeconds(20);
@@ -190,7 +190,11 @@ final class ProbeCluster implements AutoCloseable {
     }
 
     private static NodeService service(String id) {
-        return new NodeServiceBuilder().id(id).service(id).address("127.0.0.1").build();
+        return new NodeServiceBuilder()
+                .id(id)
+                .service(id.replaceFirst("-.*", ""))
+                .address("127.0.0.1")
+                .build();
     }
 
     private static HealthCheckBuilder row(String node, String id) {

@@ -23,6 +23,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -140,6 +142,84 @@ class ServerProbesTest {
         probes.advance(6);
 
         assertThat(probes.check("web").status()).isEqualTo("critical");
+    }
+
+    private void silence(String target, int... servers) {
+        Predicate<Integer> silent = server -> IntStream.of(servers).anyMatch(each -> each == server);
+        probes.latency = name -> Duration.ofSeconds(
+                name.equals(target) && silent.test(probes.calls.getLast().server()) ? 10 : 0);
+        long since = probes.cluster.clock.nanoTime();
+        probes.targets = (server, name) ->
+                name.equals(target) && silent.test(server) && probes.cluster.clock.nanoTime() - since >= 10_000_000_000L
+                        ? DOWN
+                        : UP;
+    }
+
+    private List<String> criticalChecks() {
+        return probes.checks().stream()
+                .filter(HealthCheck::isCritical)
+                .map(HealthCheck::checkId)
+                .toList();
+    }
+
+    @Test
+    void aSilentTargetFailsAfterOneTimeout() {
+        probes.register("web");
+        probes.advance(5);
+
+        silence("web", 0, 1, 2);
+        probes.advance(9);
+        assertThat(criticalChecks()).isEmpty();
+
+        probes.advance(4);
+        assertThat(criticalChecks()).containsExactly("web");
+    }
+
+    @Test
+    void aSilentTargetIsSuspectUntilItFails() {
+        probes.register("web-1");
+        probes.register("web-2");
+        probes.advance(5);
+
+        silence("web-1", 0, 1, 2);
+        probes.advance(4);
+        assertThat(criticalChecks()).containsExactly("_suspect:_silent:web-1@web-1");
+        for (int second = 0; second < 10; second++) {
+            probes.advance(1);
+            assertThat(criticalChecks()).isNotEmpty();
+        }
+
+        assertThat(criticalChecks()).containsExactly("web-1");
+    }
+
+    @Test
+    void aSlowResponseEndsTheSuspicion() {
+        probes.register("web-1");
+        probes.register("web-2");
+        probes.advance(5);
+
+        probes.latency = name -> Duration.ofSeconds(name.equals("web-1") ? 5 : 0);
+        probes.advance(4);
+        assertThat(criticalChecks()).hasSize(1);
+
+        probes.latency = _ -> Duration.ZERO;
+        probes.advance(3);
+        assertThat(criticalChecks()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void aTargetThatIsSilentForOneServerIsNeitherSuspectNorCritical(int cutOff) {
+        probes.register("web-1");
+        probes.register("web-2");
+        probes.advance(5);
+        List<HealthCheck> rows = probes.checks();
+
+        silence("web-1", cutOff);
+        for (int second = 0; second < 30; second++) {
+            probes.advance(1);
+            assertThat(probes.checks()).isEqualTo(rows);
+        }
     }
 
     @Test

@@ -8,6 +8,7 @@ import dev.praetor.state.table.StateReader;
 import dev.praetor.state.tree.Cursor;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Catalog lookups, on a snapshot or within a transaction. Methods without a scope read the local one. */
@@ -128,10 +129,15 @@ public final class CatalogReads {
      * @param suspicions whether a suspect instance counts as critical, or has the status of its other checks
      */
     public static String health(StateReader state, ServiceInstance instance, boolean suspicions) {
+        return healthWithout(state, instance, check -> !suspicions && check.isSuspicion());
+    }
+
+    /** Returns the health that an instance would have without some checks. */
+    public static String healthWithout(StateReader state, ServiceInstance instance, Predicate<HealthCheck> ignored) {
         String worst = HealthCheck.PASSING;
         for (String owner : List.of("", instance.service().id())) {
             for (HealthCheck check : checks(state, instance.node(), owner)) {
-                if (!suspicions && check.isSuspicion()) {
+                if (ignored.test(check)) {
                     continue;
                 }
                 if (check.isCritical()) {

@@ -6,6 +6,7 @@ import dev.praetor.model.catalog.Node;
 import dev.praetor.model.catalog.RegisterRequest;
 import dev.praetor.model.catalog.RegisterRequestBuilder;
 import dev.praetor.model.catalog.RegisterRequestCodec;
+import dev.praetor.model.catalog.Suspicions;
 import dev.praetor.model.peering.ImportedService;
 import dev.praetor.model.wire.MsgpackReader;
 import dev.praetor.state.catalog.CatalogReads;
@@ -42,7 +43,10 @@ public final class RegisterRecords implements RecordFormat {
                 add(registration(node).service(instance.service()), sink);
             }
             for (HealthCheck check : CatalogReads.checks(state, node.node())) {
-                add(registration(node).check(check), sink);
+                // Only a Praetor leader would ever remove its marks.
+                if (!Suspicions.isUncertain(check.checkId())) {
+                    add(registration(node).check(check), sink);
+                }
             }
         }
         ImportedCatalog.services(state).stream()

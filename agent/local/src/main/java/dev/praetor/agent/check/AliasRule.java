@@ -35,10 +35,11 @@ final class AliasRule {
         return CheckResult.passing(checks.isEmpty() ? "No checks found." : "All checks passing.");
     }
 
-    /** Skips suspect aliases, because two that mirror each other would stay suspect for good. */
+    /** Skips suspect aliases, because two that mirror each other would stay suspect for good.
+     * Also skips the leader's marks, whose limit of half a service would not apply to the alias. */
     private static @Nullable String suspicion(List<HealthCheck> checks) {
         Map<String, String> reasons = checks.stream()
-                .filter(HealthCheck::isSuspicion)
+                .filter(row -> row.isSuspicion() && !Suspicions.isUncertain(row.checkId()))
                 .collect(Collectors.toMap(
                         row -> Suspicions.markedBy(row.checkId()), HealthCheck::output, (first, _) -> first));
         return checks.stream()

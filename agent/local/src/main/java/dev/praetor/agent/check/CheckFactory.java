@@ -50,6 +50,7 @@ public final class CheckFactory {
     private final Router router;
     private final Supplier<String> defaultToken;
     private final CheckResultWriter results;
+    private final OverdueReporter delays;
     private final Timers timers;
     private final Clock clock;
     private final Executor executor;
@@ -74,6 +75,7 @@ public final class CheckFactory {
             DefinitionStore store,
             Router router,
             Supplier<String> defaultToken,
+            Supplier<String> agentToken,
             Timers timers,
             Clock clock,
             Executor executor,
@@ -85,6 +87,7 @@ public final class CheckFactory {
         this.router = router;
         this.defaultToken = defaultToken;
         this.results = new CheckResultWriter(state, clock, settings.discardOutput());
+        this.delays = new OverdueReporter(node, router, agentToken, timers, executor);
         this.timers = timers;
         this.clock = clock;
         this.executor = executor;
@@ -163,6 +166,7 @@ public final class CheckFactory {
                 probe.successBeforePassing() > 1
                         ? updates.andThen(new HealthMemory(check.id(), lastStatus, this::persist))
                         : updates,
+                delays,
                 timers,
                 clock,
                 executor);

@@ -11,6 +11,7 @@ import dev.praetor.check.CheckUpdate;
 import dev.praetor.check.Handover;
 import dev.praetor.check.ProbeReason;
 import dev.praetor.check.Prober;
+import dev.praetor.model.catalog.HealthCheck;
 import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.concurrent.Executor;
@@ -31,6 +32,7 @@ final class PeriodicCheck implements RunningCheck {
     private final Prober earlyProber;
     private final PortWatcher.Watch port;
     private final Consumer<CheckUpdate> results;
+    private final OverdueReporter delays;
     private final Timers timers;
     private final Clock clock;
     private final Executor executor;
@@ -58,6 +60,7 @@ final class PeriodicCheck implements RunningCheck {
             Prober earlyProber,
             PortWatcher.Watch port,
             Consumer<CheckUpdate> results,
+            OverdueReporter delays,
             Timers timers,
             Clock clock,
             Executor executor) {
@@ -67,6 +70,7 @@ final class PeriodicCheck implements RunningCheck {
         this.earlyProber = earlyProber;
         this.port = port;
         this.results = results;
+        this.delays = delays;
         this.timers = timers;
         this.clock = clock;
         this.executor = executor;
@@ -89,7 +93,11 @@ final class PeriodicCheck implements RunningCheck {
     private void onDue() {
         ProbeReason reason;
         synchronized (this) {
+            boolean wasOverdue = schedule.isOverdue();
             reason = stopped ? null : schedule.begin(clock.nanoTime());
+            if (schedule.isOverdue() && !wasOverdue) {
+                delays.overdue(check.id());
+            }
             setTimer();
         }
         if (reason != null) {
@@ -112,7 +120,11 @@ final class PeriodicCheck implements RunningCheck {
                 if (stopped) {
                     return;
                 }
+                boolean wasOverdue = schedule.isOverdue();
                 update = schedule.finish(reason, result, clock.nanoTime());
+                if (wasOverdue && !schedule.isOverdue()) {
+                    delays.ended(check.id(), !result.status().equals(HealthCheck.CRITICAL));
+                }
                 watchPort = schedule.allowsEarlyProbes();
                 setTimer();
             }
@@ -155,6 +167,9 @@ final class PeriodicCheck implements RunningCheck {
     @Override
     public void stop() {
         synchronized (this) {
+            if (!stopped && schedule.isOverdue()) {
+                delays.ended(check.id(), false);
+            }
             stopped = true;
             next.cancel();
         }

@@ -60,6 +60,8 @@ final class CheckTimingsTest {
         String status;
         int statusChanges;
         int writes;
+        int overdueProbes;
+        long regularSince = -1;
 
         /** A session is created whenever the check allows it, and ends when the check turns critical. */
         long sessionLostAt = -1;
@@ -105,10 +107,14 @@ final class CheckTimingsTest {
         }
 
         void onDue() {
+            boolean wasOverdue = schedule.isOverdue();
             ProbeReason reason = schedule.begin(clock.nanoTime());
+            overdueProbes += schedule.isOverdue() && !wasOverdue ? 1 : 0;
             setTimer();
             if (reason != null) {
+                regularSince = reason == ProbeReason.REGULAR ? now() : regularSince;
                 probe(result -> {
+                    regularSince = reason == ProbeReason.REGULAR ? -1 : regularSince;
                     CheckUpdate update = schedule.finish(reason, result, clock.nanoTime());
                     if (update != null) {
                         writer.report(check, update);
@@ -151,6 +157,11 @@ final class CheckTimingsTest {
         boolean isListed() {
             return state.snapshot().checksOf("web").stream()
                     .noneMatch(each -> each.check().isCritical());
+        }
+
+        /** Assumes that the leader acts on every overdue probe at once. */
+        boolean getsTraffic() {
+            return isListed() && !schedule.isOverdue();
         }
 
         boolean isDeregistered() {
@@ -210,7 +221,7 @@ final class CheckTimingsTest {
         Set<String> late = new HashSet<>();
         compare((praetor, consul) -> {
             long up = praetor.program.upFor(praetor.now());
-            if (up > 0 && consul.isListed() && !praetor.isListed()) {
+            if (up > 0 && consul.isListed() && !praetor.getsTraffic()) {
                 assertThat(up).isLessThan(BACK_WITHIN);
                 (up < USUALLY_BACK_WITHIN ? missing : late).add(praetor.seed + " " + (praetor.now() - up));
             }
@@ -226,8 +237,25 @@ final class CheckTimingsTest {
                 assertThat(praetor.statusChanges).isLessThanOrEqualTo(2 * consul.statusChanges + 4);
                 assertThat((long) praetor.writes)
                         .isLessThanOrEqualTo(2L * consul.writes + 4 + 2 * praetor.program.stops());
+                assertThat((long) praetor.overdueProbes).isLessThanOrEqualTo(praetor.program.stalls());
+                assertThat(consul.overdueProbes).isZero();
             }
         });
+    }
+
+    @Test
+    void keepsTrafficFromHungProgramsOnceAProbeHasWaited() {
+        int[] misdirected = new int[2];
+        compare((praetor, consul) -> {
+            boolean hung = consul.program.stalledFor(consul.now()) > 0
+                    && praetor.regularSince >= 0
+                    && praetor.now() - praetor.regularSince > 1_000 + STEP;
+            if (hung && consul.check.type().probe().failuresBeforeCritical() <= 1) {
+                misdirected[0] += praetor.getsTraffic() ? 1 : 0;
+                misdirected[1] += consul.getsTraffic() ? 1 : 0;
+            }
+        });
+        assertThat(misdirected[0]).isLessThan(misdirected[1] / 2);
     }
 
     @Test

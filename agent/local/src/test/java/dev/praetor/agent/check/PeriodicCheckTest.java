@@ -63,6 +63,7 @@ class PeriodicCheckTest {
                 () -> CheckResult.critical("early"),
                 ports.newWatch(),
                 update -> new CheckResultWriter(state, clock, false).report(check, update),
+                new OverdueReporter(null, null, () -> "", timers, Runnable::run),
                 timers,
                 clock,
                 Runnable::run);

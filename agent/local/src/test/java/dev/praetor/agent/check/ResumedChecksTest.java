@@ -64,6 +64,7 @@ class ResumedChecksTest {
                         store,
                         new NoServers(),
                         () -> "",
+                        () -> "",
                         timers,
                         clock,
                         probes::add,

@@ -63,6 +63,7 @@ class ScriptPermissionTest {
                 DefinitionStore.NONE,
                 new NoServers(),
                 () -> "",
+                () -> "",
                 timers,
                 clock,
                 task -> {},

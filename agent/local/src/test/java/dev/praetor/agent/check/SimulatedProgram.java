@@ -63,6 +63,15 @@ final class SimulatedProgram {
         return phase.getValue() == Phase.UP ? now - phase.getKey() : 0;
     }
 
+    long stalledFor(long now) {
+        Map.Entry<Long, Phase> phase = phases.floorEntry(now);
+        return phase.getValue() == Phase.STALLED ? now - phase.getKey() : 0;
+    }
+
+    long stalls() {
+        return phases.values().stream().filter(Phase.STALLED::equals).count();
+    }
+
     long stops() {
         return phases.values().stream().filter(Phase.DOWN::equals).count();
     }

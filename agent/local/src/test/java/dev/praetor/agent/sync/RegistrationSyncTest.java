@@ -310,6 +310,7 @@ class RegistrationSyncTest extends SyncFixture {
                 disk,
                 catalog,
                 tokens::ofRequests,
+                tokens::ofAgent,
                 timers,
                 clock,
                 Runnable::run,

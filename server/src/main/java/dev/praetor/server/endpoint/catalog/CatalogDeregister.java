@@ -11,12 +11,15 @@ import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.dispatch.TicketedWrite;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.endpoint.Responses;
+import dev.praetor.state.catalog.CheckKey;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.modules.MessageType;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Deregisters a service, a check or a whole node. Succeeds even if it does not exist. */
-public record CatalogDeregister(Proposals proposals) implements TicketedWrite<DeregisterRequest, Nothing> {
+public record CatalogDeregister(Proposals proposals, Predicate<CheckKey> isLeadersMark)
+        implements TicketedWrite<DeregisterRequest, Nothing> {
 
     @Override
     public Reply<RpcResponse<Nothing>> call(DeregisterRequest request, Permissions permissions) {
@@ -27,6 +30,11 @@ public record CatalogDeregister(Proposals proposals) implements TicketedWrite<De
             // Nothing is imported from peers, so there is nothing to remove. Applying the command would remove local
             // rows.
             permissions.require(Resource.NODE, Access.WRITE, request.node());
+            return Reply.of(Responses.unshared(Nothing.INSTANCE));
+        }
+        if (request.serviceId().isEmpty() && isLeadersMark.test(new CheckKey(request.node(), request.checkId()))) {
+            // Every agent's anti-entropy removes the checks that it does not know.
+            CatalogPermissions.require(permissions, request, proposals.state());
             return Reply.of(Responses.unshared(Nothing.INSTANCE));
         }
         DeregisterRequest command = new DeregisterRequest(

@@ -10,9 +10,11 @@ import dev.praetor.server.module.ModuleRegistry;
 import dev.praetor.server.module.ServerContext;
 import dev.praetor.server.module.ServerModule;
 import dev.praetor.server.watch.Watches;
+import dev.praetor.state.catalog.CheckKey;
+import java.util.function.Predicate;
 
 /** The catalog of nodes and services. */
-public record CatalogModule(MaintenanceOrders maintenance) implements ServerModule {
+public record CatalogModule(MaintenanceOrders maintenance, Predicate<CheckKey> isLeadersMark) implements ServerModule {
 
     @Override
     public void register(ModuleRegistry registry, ServerContext context) {
@@ -25,7 +27,7 @@ public record CatalogModule(MaintenanceOrders maintenance) implements ServerModu
                 CatalogMethods.REGISTER,
                 new CatalogRegister(
                         proposals, new VirtualIpActivation(context), context.agentlessReserved(), context.members()));
-        registry.method(CatalogMethods.DEREGISTER, new CatalogDeregister(proposals));
+        registry.method(CatalogMethods.DEREGISTER, new CatalogDeregister(proposals, isLeadersMark));
         registry.method(CatalogMethods.HEALTH_UPDATE, new CatalogHealthUpdate(proposals));
         registry.method(
                 CatalogMethods.LIST_DATACENTERS, new CatalogListDatacenters(context.pools(), context.datacenter()));

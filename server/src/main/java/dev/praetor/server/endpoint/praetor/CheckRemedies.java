@@ -69,7 +69,7 @@ final class CheckRemedies {
             case Suspicions.TYPE ->
                 "The check " + Suspicions.markedBy(check.checkId())
                         + " is suspect, so the instance gets no new traffic. It"
-                        + " returns with the first successful probe, and fails only if its next regular probe does.";
+                        + " returns with the first response, and fails only if that check does.";
             case "alias" -> "This check mirrors another service or node. Its output names the failing check.";
             case "session" -> "Create a session with the name that this check tracks.";
             default ->
