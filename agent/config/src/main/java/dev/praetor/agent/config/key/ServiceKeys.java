@@ -33,7 +33,7 @@ public final class ServiceKeys {
             .doc("Bytes of output to keep per check.");
     public static final Key<Boolean> DISABLE_EARLY_PROBES = KEYS.flag("disable_early_probes", false)
             .doc("Runs this agent's checks only once per interval, as Consul does, and not also when they are new or"
-                    + " their local port opens or closes.");
+                    + " their local port opens or closes. Also ignores overdue probes.");
     public static final Key<Boolean> DISCARD_CHECK_OUTPUT = RELOADABLE
             .flag("discard_check_output", false, "DiscardCheckOutput")
             .scope(Scope.AGREE)
