@@ -183,21 +183,7 @@ final class PeeringTest {
         export(exporter, "*");
         establish(exporter, importer);
         awaitInstances(importer, "web:80");
-        int keys = 0;
-        while (importer.put("/v1/kv/fill/" + keys++, "x".repeat(250_000)).statusCode() == 200) {
-            assertThat(keys).isLessThan(200);
-        }
-
-        // Short tags take much more room in the store than in a message.
-        String tags =
-                IntStream.range(0, 12_000).mapToObj(tag -> "\"" + tag + "\"").collect(Collectors.joining(","));
-        for (int id = 0; id < 7; id++) {
-            register(
-                    exporter,
-                    "{\"ID\": \"big%d\", \"Service\": \"big\", \"Tags\": [%s]}".formatted(id, tags),
-                    "passing");
-        }
-        awaitBody(importer, "/v1/praetor/doctor", "import fails for service \\\"big\\\"");
+        overfill(exporter, importer, "big");
         register(exporter, "{\"Service\": \"web\", \"Port\": 81}", "passing");
         awaitInstances(importer, "web:81");
 
@@ -209,6 +195,51 @@ final class PeeringTest {
         assertThat(body(importer.get("/v1/catalog/service/big?peer=other")).split("\"ServiceID\""))
                 .hasSize(8);
         assertThat(importer.log()).doesNotContain("peering stream ended");
+    }
+
+    @Test
+    void aServiceThatDoesNotFitStillGetsItsHealthAndRemovals() throws IOException {
+        TestAgent exporter = server("exporter", false);
+        TestAgent importer =
+                TestAgent.withHeap("80m", Files.createDirectories(directory.resolve("importer")), List.of("-dev"));
+        running.add(importer);
+        String instance = "{\"ID\": \"%s\", \"Service\": \"web\", \"Port\": %d}";
+        for (String id : List.of("a", "b", "c")) {
+            registerOn(exporter, id, instance.formatted(id, 80), "passing");
+        }
+        export(exporter, "*");
+        establish(exporter, importer);
+        awaitInstances(importer, "a:80", "b:80", "c:80");
+        overfill(exporter, importer, "web");
+
+        registerOn(exporter, "a", instance.formatted("a", 80), "critical");
+        awaitInstancesAt(importer, WEB + "&passing", "b:80", "c:80");
+        registerOn(exporter, "a", instance.formatted("a", 80), "passing");
+        registerOn(exporter, "b", instance.formatted("b", 81), "passing");
+        body(exporter.put("/v1/catalog/deregister", "{\"Node\": \"c\"}"));
+        awaitInstancesAt(importer, WEB + "&passing", "a:80");
+
+        body(importer.delete("/v1/kv/fill?recurse"));
+        awaitInstancesAt(importer, WEB + "&passing", "a:80", "b:81");
+    }
+
+    /** Fills the importer's store, and adds seven critical instances to a service, which then does not fit. */
+    private static void overfill(TestAgent exporter, TestAgent importer, String service) {
+        int keys = 0;
+        while (importer.put("/v1/kv/fill/" + keys++, "x".repeat(250_000)).statusCode() == 200) {
+            assertThat(keys).isLessThan(200);
+        }
+
+        // Short tags take much more room in the store than in a message.
+        String tags =
+                IntStream.range(0, 12_000).mapToObj(tag -> "\"" + tag + "\"").collect(Collectors.joining(","));
+        for (int id = 0; id < 7; id++) {
+            register(
+                    exporter,
+                    "{\"ID\": \"big%d\", \"Service\": \"%s\", \"Tags\": [%s]}".formatted(id, service, tags),
+                    "critical");
+        }
+        awaitBody(importer, "/v1/praetor/doctor", "import fails for service \\\"" + service + "\\\"");
     }
 
     private TestAgent server(String name, boolean consul) throws IOException {
@@ -258,18 +289,27 @@ final class PeeringTest {
     }
 
     private static void awaitInstances(TestAgent importer, String... idsAndPorts) {
+        awaitInstancesAt(importer, WEB, idsAndPorts);
+    }
+
+    private static void awaitInstancesAt(TestAgent importer, String path, String... idsAndPorts) {
         Pattern instance = Pattern.compile("(?s)\"Service\": ?\\{\\s*\"ID\": ?\"(\\w+)\".*?\"Port\": ?(\\d+)");
         await().atMost(Duration.ofSeconds(60))
                 .untilAsserted(() -> assertThat(
-                                instance.matcher(body(importer.get(WEB))).results())
+                                instance.matcher(body(importer.get(path))).results())
                         .map(match -> match.group(1) + ":" + match.group(2))
                         .containsExactly(idsAndPorts));
     }
 
     private static void register(TestAgent agent, String service, String status) {
+        registerOn(agent, "n1", service, status);
+    }
+
+    /** The status is that of the node. */
+    private static void registerOn(TestAgent agent, String node, String service, String status) {
         body(agent.put("/v1/catalog/register", """
-            {"Node": "n1", "Address": "10.0.0.1", "Service": %s, "Check": {"Name": "up", "Status": "%s"}}\
-            """.formatted(service, status)));
+            {"Node": "%s", "Address": "10.0.0.1", "Service": %s, "Check": {"Name": "up", "Status": "%s"}}\
+            """.formatted(node, service, status)));
     }
 
     private static void export(TestAgent agent, String service) {

@@ -3,6 +3,7 @@ package dev.praetor.server.admission;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.HealthCheckBuilder;
 import dev.praetor.model.kv.DirEntry;
+import dev.praetor.model.peering.ImportedService;
 import dev.praetor.model.txn.TxnOp;
 import dev.praetor.model.txn.TxnRequest;
 import dev.praetor.model.txn.TxnResponse;
@@ -15,6 +16,7 @@ import dev.praetor.state.command.CommandRejectedException;
 import dev.praetor.state.kv.KeyTables;
 import dev.praetor.state.kv.Tombstone;
 import dev.praetor.state.machine.StateMachine;
+import dev.praetor.state.peering.ImportedHealth;
 import dev.praetor.state.receipt.Receipts;
 import dev.praetor.state.receipt.Skipped;
 import dev.praetor.state.schema.Schema;
@@ -41,6 +43,8 @@ record Growth(long bytes, Kind kind) {
         DATA,
         /** Only the results of existing checks grow, or {@link Markers} are added. */
         HEALTH,
+        /** Only the {@linkplain ImportedHealth health} of an imported service changes. */
+        IMPORTED_HEALTH,
         /** The trial failed or was skipped, but the command may succeed after those in flight. */
         UNCERTAIN
     }
@@ -71,11 +75,18 @@ record Growth(long bytes, Kind kind) {
             return new Growth(requestBytes(command, state), Kind.UNCERTAIN);
         }
         List<Change<?>> changes = applied.changes().changes();
-        boolean health = changes.stream().anyMatch(change -> change.after() instanceof HealthCheck)
-                && changes.stream().allMatch(change -> addsNoData(change, state));
         return new Growth(
-                Receipts.bytesWithout(trial.snapshot()) - Receipts.bytesWithout(state),
-                health ? Kind.HEALTH : Kind.DATA);
+                Receipts.bytesWithout(trial.snapshot()) - Receipts.bytesWithout(state), kindOf(changes, state));
+    }
+
+    private static Kind kindOf(List<Change<?>> changes, StateSnapshot state) {
+        if (!changes.stream().allMatch(change -> addsNoData(change, state))) {
+            return Kind.DATA;
+        }
+        if (changes.stream().anyMatch(change -> change.after() instanceof ImportedService)) {
+            return Kind.IMPORTED_HEALTH;
+        }
+        return changes.stream().anyMatch(change -> change.after() instanceof HealthCheck) ? Kind.HEALTH : Kind.DATA;
     }
 
     private static boolean isFailure(@Nullable Object result) {
@@ -93,6 +104,8 @@ record Growth(long bytes, Kind kind) {
             when change.before() instanceof HealthCheck before ->
                 after.status().length() <= HealthCheck.MAINTENANCE.length()
                         && HeapSize.growth(definition(before), definition(after)) <= 0;
+            case ImportedService after ->
+                change.before() instanceof ImportedService before && ImportedHealth.isOnlyChange(before, after);
             case null, default -> HeapSize.growth(change.before(), change.after()) <= 0;
         };
     }

@@ -116,7 +116,7 @@ public final class StoreQuota {
             return applyClaimed(command, expectedTerm, bound);
         }
         Growth growth = Growth.measure(schema, command, raft.snapshot());
-        if (growth.bytes() <= 0) {
+        if (growth.bytes() <= 0 || growth.kind() == Growth.Kind.IMPORTED_HEALTH) {
             return raft.apply(command, expectedTerm);
         }
         QuotaReserve reserve = QuotaReserve.of(command, growth, byLeader, raft.snapshot());

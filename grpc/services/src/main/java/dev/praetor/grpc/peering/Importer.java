@@ -16,6 +16,7 @@ import dev.praetor.state.catalog.ImportedCatalog;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.connect.CaTables;
 import dev.praetor.state.peering.ImportStore;
+import dev.praetor.state.peering.ImportedHealth;
 import dev.praetor.state.peering.PeeringQueries;
 import dev.praetor.state.peering.PeeringStateModule;
 import dev.praetor.state.peering.PeeringTables;
@@ -104,6 +105,32 @@ final class Importer {
         }
     }
 
+    /**
+     * Returns the command that stores only the health and removals of a resource that {@linkplain #failed failed}, or
+     * null if there are none. The state must include all earlier commands for that resource.
+     */
+    @Nullable
+    Command health(StreamProto.Update update, StateSnapshot state) {
+        String key = Names.lower(update.resourceId());
+        ImportedService stored = ImportedCatalog.get(state, peering.name(), key);
+        // A list that withdraws the service may still be in flight.
+        if (!update.resourceUrl().equals(StreamProto.SERVICE_URL) || stored == null || !isListed(key)) {
+            return null;
+        }
+        ReceivedService received =
+                ImportRules.service(update.resourceId(), update.resource().value(), null, room(key));
+        ImportedService service = ImportedHealth.apply(received.toImported(), stored);
+        if (service.all().equals(stored.all())) {
+            return null;
+        }
+        recent.remove(key);
+        return sync(PeeringSync.ofService(peering.id(), service));
+    }
+
+    private long room(String key) {
+        return sizes.getOrDefault(key, 0L) + Math.max(0, MAX_PEER_BYTES - totalBytes);
+    }
+
     /** Returns false for a service that is not on the latest list, and so is not missed. */
     boolean expects(StreamProto.Update update) {
         return !update.resourceUrl().equals(StreamProto.SERVICE_URL) || isListed(Names.lower(update.resourceId()));
@@ -117,8 +144,7 @@ final class Importer {
     private @Nullable Command service(String name, byte[] resource, StateSnapshot state, boolean settled) {
         String key = Names.lower(name);
         ReceivedService earlier = recent.get(key);
-        long room = sizes.getOrDefault(key, 0L) + Math.max(0, MAX_PEER_BYTES - totalBytes);
-        ReceivedService received = ImportRules.service(name, resource, earlier, room);
+        ReceivedService received = ImportRules.service(name, resource, earlier, room(key));
         omitted = received.omitted();
         boolean exists = sizes.containsKey(key);
         if (received.instances().isEmpty() && !exists) {

@@ -56,6 +56,7 @@ final class PeerSession {
     private final Consumer<PeerSession> onEnd;
     private final Outbox outbox;
     private final UnstoredResources unstored;
+    private final HealthFallback fallback = new HealthFallback();
     private final SendSlot slot;
 
     /** Null until the session has subscribed. */
@@ -294,6 +295,7 @@ final class PeerSession {
             return;
         }
         UnstoredResources.Write write = unstored.started(update);
+        fallback.started(update);
         propose(command, update.resource().value().length + update.nonce().length(), error -> {
             unstored.finished(write, error);
             if (error.isEmpty()) {
@@ -304,7 +306,20 @@ final class PeerSession {
             } else {
                 resources.failed(update, leader.state());
             }
+            storeHealth(fallback.finished(update, !error.isEmpty()));
         });
+    }
+
+    /** Keeps the stored version of a service from hiding failures. If this write fails too, the retry repeats it. */
+    private void storeHealth(StreamProto.@Nullable Update update) {
+        if (update == null || closed || terminating) {
+            return;
+        }
+        Command command = Objects.requireNonNull(importer).health(update, leader.state());
+        if (command != null) {
+            fallback.started(update);
+            propose(command, update.resource().value().length, _ -> storeHealth(fallback.finished(update, false)));
+        }
     }
 
     /** Tells the operator of a resource that was not stored in full, and the peer too unless this is a retry. */

@@ -52,7 +52,7 @@ final class UnstoredResources {
         this.maxBytes = maxBytes;
     }
 
-    private static String keyOf(StreamProto.Update update) {
+    static String keyOf(StreamProto.Update update) {
         return isService(update) ? serviceKey(update.resourceId()) : update.resourceUrl();
     }
 
