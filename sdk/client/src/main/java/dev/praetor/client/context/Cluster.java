@@ -142,6 +142,11 @@ public record Cluster(
         return response;
     }
 
+    /** Returns whether the client is closed. Its thread and its workers stop a moment later. */
+    public boolean isClosed() {
+        return loops.isClosed();
+    }
+
     public MetricsReporter metrics() {
         return agents.exchanges().metrics();
     }
@@ -218,7 +223,7 @@ public record Cluster(
             @Nullable T fallback) {
         requirePresent();
         LiveWatch<T> watch = new LiveWatch<>(loops, query, listenerExecutor, decoder, visibility);
-        if (workers.isShutdown()) {
+        if (isClosed()) {
             watch.onEnd(new EndedException("The client is closed."));
         }
         // Going through the client thread puts this timer after the one that recalls last-known data.

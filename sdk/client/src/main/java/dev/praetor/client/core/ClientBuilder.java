@@ -213,8 +213,11 @@ public final class ClientBuilder implements PraetorClient.Builder {
             logOut(agents);
             agents.exchanges().close();
             direct.close();
-            workers.shutdownNow();
-            thread.execute(stopThread);
+            // The thread's remaining tasks may still need a worker, for example to renew the token.
+            thread.execute(() -> {
+                stopThread.run();
+                workers.shutdownNow();
+            });
         });
     }
 

@@ -3,6 +3,7 @@ package dev.praetor.client.core;
 import dev.praetor.client.Acl;
 import dev.praetor.client.ConfigEntries;
 import dev.praetor.client.Configuration;
+import dev.praetor.client.EndedException;
 import dev.praetor.client.Events;
 import dev.praetor.client.History;
 import dev.praetor.client.Keys;
@@ -112,7 +113,9 @@ record ConnectedClient(Cluster cluster, ValueCache values, Map<String, Registrat
 
     @Override
     public <T> CompletableFuture<T> async(Supplier<? extends T> calls) {
-        return AsyncCall.run(calls, cluster.workers());
+        return cluster.isClosed()
+                ? CompletableFuture.failedFuture(new EndedException("The client is closed."))
+                : AsyncCall.run(calls, cluster.workers());
     }
 
     @Override

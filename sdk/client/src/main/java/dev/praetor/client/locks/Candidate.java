@@ -1,5 +1,6 @@
 package dev.praetor.client.locks;
 
+import dev.praetor.client.EndedException;
 import dev.praetor.client.HeldLock;
 import dev.praetor.client.UncertainException;
 import dev.praetor.client.UnreachableException;
@@ -43,7 +44,10 @@ final class Candidate implements AutoCloseable {
      * @param election blocks until this client is elected
      */
     static Candidate campaign(Cluster cluster, Supplier<ClientLock> election, Consumer<HeldLock> task) {
-        Candidate candidate = new Candidate(election, task, cluster.workers()::isShutdown);
+        if (cluster.isClosed()) {
+            throw new EndedException("The client is closed.");
+        }
+        Candidate candidate = new Candidate(election, task, cluster::isClosed);
         cluster.workers().execute(candidate::run);
         return candidate;
     }

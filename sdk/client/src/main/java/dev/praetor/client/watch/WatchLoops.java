@@ -32,6 +32,7 @@ public final class WatchLoops implements AutoCloseable {
     private final LastKnown lastKnown;
     private final RandomGenerator random;
     private final Map<WatchQuery, WatchLoop> loops = new HashMap<>();
+    private volatile boolean closed;
 
     public WatchLoops(Agents agents, LastKnown lastKnown, RandomGenerator random) {
         this.agents = agents;
@@ -148,12 +149,18 @@ public final class WatchLoops implements AutoCloseable {
         }
     }
 
+    /** If this returns false after {@link #subscribe}, then {@link #close} will notify that listener. */
+    public boolean isClosed() {
+        return closed;
+    }
+
     /** Stops all loops and notifies their listeners. */
     @Override
     public void close() {
+        closed = true;
         agents.thread().execute(() -> {
-            EndedException closed = new EndedException("The client is closed.");
-            List.copyOf(loops.values()).forEach(loop -> loop.end(closed));
+            EndedException ended = new EndedException("The client is closed.");
+            List.copyOf(loops.values()).forEach(loop -> loop.end(ended));
             loops.clear();
         });
     }
