@@ -2,6 +2,7 @@ package dev.praetor.agent;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.agent.config.key.ServerKeys;
+import dev.praetor.agent.http.HttpError;
 import dev.praetor.agent.http.handler.agent.Leave;
 import dev.praetor.agent.local.Done;
 import dev.praetor.base.go.GoDuration;
@@ -16,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * Performs a graceful leave (wire-gossip.md row 9.6). It transfers leadership, leaves the WAN pool and then the LAN
  * pool, keeps serving for {@code performance.leave_drain_time} so that in-flight requests finish, and finally waits
  * briefly to be removed from the Raft configuration. Runs once, however often it is requested. A failed step is logged
- * and does not stop the rest. Thread-safe.
+ * and does not stop the rest, but the leave fails if the server is still a voter at its end. Thread-safe.
  */
 final class GracefulLeave implements Leave.Action {
 
@@ -34,6 +36,11 @@ final class GracefulLeave implements Leave.Action {
     private static final Duration REMOVAL = Duration.ofSeconds(5);
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+
+    private static final String STILL_A_VOTER =
+            "this server is stopping, but is still a Raft voter: no leader confirmed its removal, which needs a quorum"
+                    + " of the other voters. Keep its data directory, and run \"praetor doctor\" on another server. If"
+                    + " quorum is lost, start this server again";
 
     private final AgentContext agent;
     private final LocalComponents local;
@@ -46,7 +53,7 @@ final class GracefulLeave implements Leave.Action {
     private boolean started;
 
     @GuardedBy("this")
-    private boolean done;
+    private @Nullable Outcome<Done> result;
 
     GracefulLeave(AgentContext agent, LocalComponents local) {
         this.agent = agent;
@@ -70,8 +77,9 @@ final class GracefulLeave implements Leave.Action {
         PendingReply<Done> reply = new PendingReply<>();
         boolean first;
         synchronized (this) {
-            if (done) {
-                return Reply.of(Done.DONE);
+            if (result != null) {
+                reply.complete(result);
+                return reply;
             }
             waiting.add(reply);
             first = !started;
@@ -170,13 +178,25 @@ final class GracefulLeave implements Leave.Action {
                 && members.stream().anyMatch(each -> each.id().equals(agent.nodeId));
     }
 
+    /** Returns whether other voters still count on this server's vote. */
+    private boolean isNeededVoter() {
+        Consensus member = agent.consensus();
+        return member != null
+                && hasOtherVoters(member)
+                && member.members().stream()
+                        .anyMatch(each -> each.voter() && each.id().equals(agent.nodeId));
+    }
+
     private void finish() {
+        Outcome<Done> outcome = isNeededVoter()
+                ? new Outcome.Failure<>(new HttpError(500, STILL_A_VOTER))
+                : new Outcome.Success<>(Done.DONE);
         List<PendingReply<Done>> replies;
         synchronized (this) {
-            done = true;
+            result = outcome;
             replies = List.copyOf(waiting);
             waiting.clear();
         }
-        replies.forEach(reply -> reply.succeed(Done.DONE));
+        replies.forEach(reply -> reply.complete(outcome));
     }
 }

@@ -14,7 +14,10 @@ public record Leave(Timers timers, Action action) implements Handler {
     /** Leaves the cluster and shuts down the agent. */
     public interface Action {
 
-        /** Starts leaving. The reply completes once the agent has left. May be called repeatedly. */
+        /**
+         * Starts leaving. The reply completes once the agent may shut down, and fails if it is still a voter. May be
+         * called repeatedly.
+         */
         Reply<Done> leave();
 
         /** Starts shutting down the agent without waiting. */
@@ -26,9 +29,15 @@ public record Leave(Timers timers, Action action) implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
-        return action.leave().map(done -> {
-            timers.schedule(DELAY, action::left);
-            return Response.empty();
-        });
+        // An agent whose leave has failed is no longer in the gossip pool either, so it stops too.
+        return action.leave()
+                .map(_ -> {
+                    timers.schedule(DELAY, action::left);
+                    return Response.empty();
+                })
+                .otherwise(cause -> {
+                    timers.schedule(DELAY, action::left);
+                    return Reply.failed(cause);
+                });
     }
 }
