@@ -104,8 +104,12 @@ public record Advice(Situation situation) {
                         : "Check that the servers run, and that this agent can reach their server port (8300)"
                                 + ifEnrolledClient(". If this node was revoked, " + REJOIN);
             case NOT_JOINED ->
-                "Start the missing servers, and check that this one can reach an address in retry_join. In a new"
-                        + " manual setup, also check bootstrap_expect";
+                subjects.isEmpty()
+                        ? "Start the missing servers, and check that this one can reach an address in retry_join. In a"
+                                + " new manual setup, also check bootstrap_expect"
+                        : "Keep the data directory on " + names
+                                + ", and repeat this check there. This server cannot vote until a leader has sent it"
+                                + " the cluster's data";
             case QUORUM_LOST -> unlessRepairRequested(restoreQuorum(names));
             case RECOVERY_BLOCKED ->
                 subjects.isEmpty()

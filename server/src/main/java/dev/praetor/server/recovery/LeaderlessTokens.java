@@ -51,7 +51,8 @@ record LeaderlessTokens(ServerContext context, boolean migrating) {
         return hasJoined || ErrorCode.of(cause) != ErrorCode.TOKEN_NOT_FOUND
                 ? cause
                 : new RpcException("this server has not joined a cluster, so it has no tokens yet; start the other"
-                        + " servers, and check that this one can reach an address in retry_join");
+                        + " servers, and check that this one can reach an address in retry_join. If they run,"
+                        + " repeat this request on one that has its data");
     }
 
     /** A standby's log has no tokens, or an old copy of Consul's. */

@@ -67,7 +67,7 @@ record ServerChecks(
             return commits();
         }
         if (local.voters().isEmpty()) {
-            return Problem.NOT_JOINED.observed("There is no leader: this server has not joined a cluster");
+            return notJoined();
         }
         Election election = survey.election(local.cluster());
         boolean electable = election.upgraded().canSucceed();
@@ -96,6 +96,20 @@ record ServerChecks(
                     ? Problem.NO_LEADER.observed(responds, votersIn(VoterState.FAILING))
                     : Problem.RECOVERY_BLOCKED.observed(lost + ". " + conflict.getMessage(), silentVoters());
         }
+    }
+
+    /** Only a server with data can tell whether quorum is lost, or lead a recovery. */
+    private Observation notJoined() {
+        List<String> withData = survey.statuses().stream()
+                .filter(status -> !status.raft().voters().isEmpty())
+                .map(ServerStatus::node)
+                .sorted()
+                .toList();
+        return Problem.NOT_JOINED.observed(
+                withData.isEmpty()
+                        ? "There is no leader: this server has not joined a cluster"
+                        : "No leader is known: this server has no Raft data, unlike " + String.join(", ", withData),
+                withData);
     }
 
     /** A leader stays in office on heartbeats alone, which even a server that stores nothing acknowledges. */

@@ -240,4 +240,16 @@ class ServerChecksTest {
                 "x", Duration.ofSeconds(60), List.of(new BackupStatus("/b", NOW.minusSeconds(121), ""))));
         assertThat(level("backup")).isEqualTo("warn");
     }
+
+    @Test
+    void sendsTheOperatorFromAnEmptiedVoterToTheServersWithData() {
+        RaftPosition emptied = Surveys.position(0, 0, "", "", "");
+        survey.reports.clear();
+        survey.add("b", emptied).add("c", emptied);
+        assertThat(leaderFix(emptied)).startsWith("Start the missing servers");
+
+        survey.add("a", Surveys.position(1, 6, "ab", "", ""));
+        assertThat(observe(emptied, false).getFirst().message()).endsWith("this server has no Raft data, unlike a");
+        assertThat(leaderFix(emptied)).startsWith("Keep the data directory on a, and repeat this check there");
+    }
 }

@@ -43,7 +43,9 @@ public final class RaftRecoverCommand implements Command {
             terminal.out()
                     .println("Recovered. " + Fields.text(result, "Leader") + " is the leader, and saved a snapshot to "
                             + Fields.text(result, "Snapshot") + ".");
-            terminal.out().println("Empty the data directory of each lost server before you start it again.");
+            if (!lost.isEmpty()) {
+                terminal.out().println("Empty the data directory of each lost server before you start it again.");
+            }
             return 0;
         } catch (ClientException e) {
             return terminal.fail("Error recovering from lost quorum: " + e.getMessage());
@@ -57,6 +59,16 @@ public final class RaftRecoverCommand implements Command {
         terminal.out().println("Survivors (the first becomes the only voter, and the others rejoin):");
         survivors.forEach(server ->
                 terminal.out().println(describe(server) + "  last index " + Fields.number(server, "LastIndex")));
+        if (lost.isEmpty()) {
+            terminal.out().println("""
+                Lost: none. Every server responds, but none can win an election, for example
+                because a voter's data is missing or damaged.
+
+                Warning: writes that only such a voter held are gone after a recovery,
+                even if they were acknowledged.
+                """);
+            return;
+        }
         terminal.out().println("Lost:");
         lost.forEach(server -> terminal.out().println(describe(server)));
         terminal.out().println("""
