@@ -24,7 +24,8 @@ record CheckHttpClient(Dialer dialer, HttpCaller.Call call, int prefixBytes, Dea
 
     /**
      * Fails if the time runs out before the declared body has arrived, because the application is then stuck. A body
-     * without a length may be an endless stream, and shell scripts often declare a wrong length before they close.
+     * that is still flowing may be an endless stream. Shell scripts often declare a wrong length before they close, or
+     * declare none and wait for the client to close.
      */
     CheckHttpResponse fetch(WebRequest request) throws IOException {
         CheckHttpResponse response = send(request);

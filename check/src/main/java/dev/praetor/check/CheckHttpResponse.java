@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param body the tail of the body
  * @param output the same tail, preceded by a line with the total size if it was truncated
  * @param prefix the start of the body
- * @param cutShort whether the body is shorter than its declared length
+ * @param cutShort whether the body is shorter than its declared length, or stalled before its end marker
  */
 record CheckHttpResponse(
         int code,
@@ -53,7 +53,13 @@ record CheckHttpResponse(
                         data -> prefix.write(data, 0, data.length),
                         http2.in(),
                         http2.out());
-                return of(head.code(), head.status(), head.location(), body, prefix, head.cutShort());
+                return of(
+                        head.code(),
+                        head.status(),
+                        head.location(),
+                        body,
+                        prefix,
+                        !head.ended() && (head.hasLength() || prefix.hasStalled()));
             }
         }
         OpenResponse response = connection.send(request, LIMITS);
@@ -65,7 +71,7 @@ record CheckHttpResponse(
             }
         } catch (IOException ignored) {
             // As in Consul, report the status with the output read so far.
-            cutShort = head.headers().containsKey("content-length") && !head.isChunked();
+            cutShort = head.isChunked() ? prefix.hasStalled() : head.headers().containsKey("content-length");
         }
         return of(head.code(), head.status(), head.headers().get("location"), body, prefix, cutShort);
     }

@@ -10,6 +10,9 @@ final class Prefix extends OutputStream {
     private final ByteArrayOutputStream kept = new ByteArrayOutputStream(0);
     private final int maximum;
     private final Tail tail;
+    private boolean written;
+    private long firstWriteNanos;
+    private long lastWriteNanos;
 
     Prefix(int maximum, Tail tail) {
         this.maximum = maximum;
@@ -23,8 +26,18 @@ final class Prefix extends OutputStream {
 
     @Override
     public void write(byte[] bytes, int from, int length) {
+        lastWriteNanos = System.nanoTime();
+        if (!written) {
+            written = true;
+            firstWriteNanos = lastWriteNanos;
+        }
         kept.write(bytes, from, Math.min(length, maximum - kept.size()));
         tail.write(bytes, from, length);
+    }
+
+    /** Returns whether the stream has been silent for longer than it was sending. */
+    boolean hasStalled() {
+        return !written || System.nanoTime() - lastWriteNanos > lastWriteNanos - firstWriteNanos;
     }
 
     String text() {

@@ -28,6 +28,8 @@ import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** HTTPS checks of a server that chooses HTTP/2 whenever it is offered. */
 final class HttpOverHttp2Test {
@@ -104,7 +106,12 @@ final class HttpOverHttp2Test {
     }
 
     private CheckResult probe(String fields) throws InterruptedException {
-        CheckType type = Definitions.of("\"HTTP\":\"" + url + "\",\"TLSSkipVerify\":true,\"Timeout\":\"50s\"" + fields)
+        return probe("50s", fields);
+    }
+
+    private CheckResult probe(String timeout, String fields) throws InterruptedException {
+        CheckType type = Definitions.of(
+                        "\"HTTP\":\"" + url + "\",\"TLSSkipVerify\":true,\"Timeout\":\"" + timeout + "\"" + fields)
                 .type();
         return new NetworkProbers(timers, Dialer.PLAIN)
                 .create(type, 4096, new CheckLog("test"))
@@ -154,6 +161,19 @@ final class HttpOverHttp2Test {
         assertThat(probe(",\"Method\":\"POST\""))
                 .isEqualTo(CheckResult.critical(
                         "Post \"" + shown() + "\": stream terminated by RST_STREAM with error code: 13"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"content-length", "x-no-length"})
+    void failsIfTheBodyStalls(String header) throws InterruptedException {
+        // The first handshake of a JVM is slow.
+        respond(frame(HEADERS, END_OF_HEADERS | END_OF_STREAM, headers(":status", "200")));
+        assertThat(probe("").status()).isEqualTo("passing");
+
+        respond(frame(HEADERS, END_OF_HEADERS, headers(":status", "200", header, "100")), frame(DATA, 0, ascii("up")));
+        assertThat(probe("3s", ""))
+                .isEqualTo(CheckResult.critical("Get \"" + shown()
+                        + "\": context deadline exceeded (Client.Timeout exceeded while reading body)"));
     }
 
     /** Returns the URL as the output shows it. */

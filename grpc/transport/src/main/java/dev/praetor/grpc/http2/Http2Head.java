@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param status the code and its usual reason phrase, which HTTP/2 does not send, such as {@code 404 Not Found}
  * @param location the redirect target, or {@code null}
- * @param cutShort whether the response declared a length, and its stream did not end
+ * @param hasLength whether the response declared the length of its body
+ * @param ended whether the stream ended
  */
-public record Http2Head(int code, String status, @Nullable String location, boolean cutShort) {}
+public record Http2Head(int code, String status, @Nullable String location, boolean hasLength, boolean ended) {}

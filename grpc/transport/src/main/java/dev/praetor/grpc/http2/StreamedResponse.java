@@ -15,7 +15,6 @@ final class StreamedResponse implements Http2Client.StreamListener {
 
     private final Consumer<byte[]> sink;
     private @Nullable Http2Head head;
-    private boolean hasLength;
     private boolean done;
     private String error = "http2: the stream ended without a valid response";
 
@@ -36,7 +35,7 @@ final class StreamedResponse implements Http2Client.StreamListener {
         if (head == null) {
             throw failure.get();
         }
-        return new Http2Head(head.code(), head.status(), head.location(), hasLength && !done);
+        return new Http2Head(head.code(), head.status(), head.location(), head.hasLength(), done);
     }
 
     @Override
@@ -62,8 +61,8 @@ final class StreamedResponse implements Http2Client.StreamListener {
                 location == null
                         ? null
                         : new String(location.toString().getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8),
+                headers.contains("content-length"),
                 false);
-        hasLength = headers.contains("content-length");
     }
 
     @Override
