@@ -96,7 +96,8 @@ public final class Hcl {
         }
     }
 
-    private static boolean isJson(byte[] text) {
+    /** Returns whether the text starts like a JSON object. */
+    public static boolean isJson(byte[] text) {
         for (byte b : text) {
             if (b == '{') {
                 return true;

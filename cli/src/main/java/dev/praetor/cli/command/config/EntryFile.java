@@ -50,7 +50,14 @@ final class EntryFile {
             tree = JsonTree.parse(text, repeated);
         } catch (JsonSyntaxException notJson) {
             repeated.clear();
-            tree = Hcl.parseData(text, repeated);
+            try {
+                tree = Hcl.parseData(text, repeated);
+            } catch (HclException notHcl) {
+                if (Hcl.isJson(text)) {
+                    throw new JsonException("invalid JSON: " + notJson.messageWithPosition());
+                }
+                throw notHcl;
+            }
         }
         if (tree instanceof List<?>) {
             throw new JsonException("the input is a JSON array: write one config entry per file, as an object");

@@ -56,6 +56,7 @@ class EntryCommandsTest {
         {'Kind':'service-defaults','Name':'b',^'Name':'lost',}                   | "Name" is set again on line 2
         Kind='service-defaults' Name='lost' Expose {^Checks=true^Checks=false }  | "Expose.Checks" is set again on line 3
         Kind='service-defaults' Name='lost' Meta { a='1' } Meta { a='2' }        | "Meta.a" is set twice
+        {'Kind':'service-defaults',^Name:'lost'}                                 | object key string (line 2, column 1)
         [{'Kind':'service-defaults','Name':'lost'}]                              | the input is a JSON array
         {'Kind':'service-defaults','Name':'lost'}^{'Kind':'mesh'}                | (line 2, column 1)
         {'Kind':'service-defaults','Name':'lost','MaxInboundConnections':1e999}  | number 1e999 is out of range
