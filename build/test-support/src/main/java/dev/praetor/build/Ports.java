@@ -19,13 +19,15 @@ import java.util.stream.IntStream;
 public final class Ports {
 
     private static final int FIRST = 20_000;
-    private static final int RANGES = 6;
+    public static final int RANGES = 6;
     private static final int RANGE_SIZE = 2_000;
 
     /**
      * Holds the first port of this process's range until the process exits, so that no other process takes the range.
      */
     private static final ServerSocket CLAIM = claimRange();
+
+    private static final List<Integer> OWN = range((CLAIM.getLocalPort() - FIRST) / RANGE_SIZE);
 
     private static final AtomicInteger NEXT = new AtomicInteger(new SplittableRandom().nextInt(RANGE_SIZE));
 
@@ -36,9 +38,17 @@ public final class Ports {
     }
 
     public static List<Integer> free(int count) {
-        return IntStream.generate(() -> CLAIM.getLocalPort() + NEXT.getAndIncrement() % RANGE_SIZE)
-                .filter(port -> !isAssignedByAgents(port) && isFree(port))
+        return IntStream.generate(() -> OWN.get(NEXT.getAndIncrement() % OWN.size()))
+                .filter(Ports::isFree)
                 .limit(count)
+                .boxed()
+                .toList();
+    }
+
+    /** Returns the ports that the process with one of the {@link #RANGES} may allocate. */
+    public static List<Integer> range(int number) {
+        return IntStream.range(FIRST + number * RANGE_SIZE, FIRST + (number + 1) * RANGE_SIZE)
+                .filter(port -> !isAssignedByAgents(port))
                 .boxed()
                 .toList();
     }
