@@ -23,12 +23,15 @@ public record FailingCheck(
         String notes,
         long createIndex) {
 
-    /** Maintenance explains every other failure, and an unreachable agent runs no checks. */
+    /**
+     * Maintenance explains every other failure, and an unreachable agent runs no checks. A suspicion is the cause only if
+     * nothing else keeps traffic away.
+     */
     static final Comparator<FailingCheck> BEST_CAUSE_FIRST = Comparator.comparingInt(check -> switch (check.state()) {
         case MAINTENANCE -> 0;
-        case CRITICAL -> check.id().equals(HealthCheck.SERF_HEALTH) ? 1 : 2;
+        case CRITICAL -> check.id().equals(HealthCheck.SERF_HEALTH) ? 1 : check.isSuspicion() ? 4 : 2;
         case OTHER_ROLE -> 3;
-        default -> 4;
+        default -> 5;
     });
 
     /** Returns the checks that are not passing. */
@@ -61,6 +64,10 @@ public record FailingCheck(
             return HealthState.WARNING;
         }
         return isInOtherRole && status.equals(HealthCheck.CRITICAL) ? HealthState.OTHER_ROLE : HealthState.CRITICAL;
+    }
+
+    public boolean isSuspicion() {
+        return id.startsWith(HealthCheck.SUSPICION);
     }
 
     boolean isAlias() {

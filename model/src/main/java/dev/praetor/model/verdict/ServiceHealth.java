@@ -31,6 +31,12 @@ public record ServiceHealth(String name, String peer, HealthState state, int pas
                 name, peer, worst == HealthState.CRITICAL ? HealthState.DEGRADED : worst, passing, failures);
     }
 
+    /** Returns whether the service is down only because of a suspicion, as during a restart of its last instance. */
+    boolean isSuspect() {
+        return state == HealthState.DOWN
+                && failures.stream().anyMatch(failure -> failure.cause().isSuspicion());
+    }
+
     public int instances() {
         return passing + failures.size();
     }

@@ -101,13 +101,14 @@ public record Verdict(Level level, List<String> sentences) {
         HealthState state =
                 lacksServers && service.state() != HealthState.DOWN ? HealthState.DEGRADED : service.state();
         Level level = switch (state) {
-            case DOWN -> Level.CRITICAL;
+            case DOWN -> service.isSuspect() ? Level.WARNING : Level.CRITICAL;
             case PASSING, MAINTENANCE -> rejects ? Level.WARNING : Level.PASSING;
             default -> Level.WARNING;
         };
         List<String> sentences = new ArrayList<>();
-        sentences.add(service.name() + " is " + describe(state) + ": " + service.passing() + " of "
-                + service.instances() + (lacksServers ? " remaining" : "") + " instances pass");
+        sentences.add(
+                service.name() + " is " + (service.isSuspect() ? "suspect" : describe(state)) + ": " + service.passing()
+                        + " of " + service.instances() + (lacksServers ? " remaining" : "") + " instances pass");
         add(sentences, evidence.missingServers(), "server", "missing");
         if (rejects) {
             sentences.add("It rejects a configuration change");
@@ -125,6 +126,11 @@ public record Verdict(Level level, List<String> sentences) {
 
         add(sentences, evidence.missingServers(), "server", "missing");
         add(sentences, evidence.unhealthyServers(), "server", "unhealthy");
+        add(
+                sentences,
+                catalog.services().stream().filter(ServiceHealth::isSuspect).count(),
+                "service",
+                "suspect");
         addServices(sentences, catalog, HealthState.DEGRADED);
         add(sentences, nodes(catalog, HealthState.CRITICAL), "node", "failing");
         add(sentences, evidence.rejectingServices(), "service", "rejecting a configuration change");
@@ -175,7 +181,7 @@ public record Verdict(Level level, List<String> sentences) {
 
     private static void addServices(List<String> sentences, CatalogHealth catalog, HealthState state) {
         long count = catalog.services().stream()
-                .filter(service -> service.state() == state)
+                .filter(service -> service.state() == state && !service.isSuspect())
                 .count();
         add(sentences, count, "service", describe(state));
     }

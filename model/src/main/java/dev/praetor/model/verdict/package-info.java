@@ -10,7 +10,8 @@
  * unless it is only {@linkplain dev.praetor.model.doctor.Problem#isAdvisory advisory}.
  *
  * <p>A verdict passes only if nothing has failed and the catalog is current and completely visible. Maintenance is no
- * failure while another instance serves. If ACLs hide only the health of the servers, the verdict says so.
+ * failure while another instance serves. If ACLs hide only the health of the servers, the verdict says so. A service
+ * that is down only because of a suspicion is a warning: it gets no traffic, but a quick restart must not page anyone.
  */
 @NullMarked
 package dev.praetor.model.verdict;

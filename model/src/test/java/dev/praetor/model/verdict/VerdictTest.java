@@ -8,6 +8,7 @@ import dev.praetor.model.doctor.Problem;
 import dev.praetor.model.verdict.Evidence.Coverage;
 import dev.praetor.model.verdict.Verdict.Level;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class VerdictTest {
@@ -78,5 +79,40 @@ final class VerdictTest {
                         Level.UNKNOWN,
                         "There is no leader, so health may be out of date",
                         "Last known state: All checks are passing"));
+    }
+
+    /** Each argument lists one instance's critical checks. Returns the verdicts on the datacenter and the service. */
+    private static List<Verdict> judgeService(String... instances) {
+        List<CatalogHealth.Instance> web = Stream.of(instances)
+                .map(checks -> new CatalogHealth.Instance(
+                        new CatalogHealth.Key("", "web", "n", checks),
+                        new CatalogHealth.Key("", "", "n", ""),
+                        Stream.of(checks.split(" ", -1))
+                                .map(id ->
+                                        new FailingCheck("n", id, checks, "web", "", HealthState.CRITICAL, "", "", 0))
+                                .toList()))
+                .toList();
+        Evidence evidence = new Evidence(
+                "s1",
+                Coverage.ALL,
+                false,
+                false,
+                CatalogHealth.ofService("web", web, List.of()),
+                0,
+                0,
+                0,
+                0,
+                List.of());
+        return List.of(Verdict.ofDatacenter(evidence), Verdict.ofService("web", evidence));
+    }
+
+    @Test
+    void onlyWarnsIfAnInstanceThatCouldServeIsMerelySuspect() {
+        assertThat(judgeService("_suspect:a"))
+                .containsExactly(
+                        verdict(Level.WARNING, "1 service is suspect"),
+                        verdict(Level.WARNING, "web is suspect: 0 of 1 instances pass"));
+        assertThat(judgeService("_suspect:a", "b")).extracting(Verdict::level).containsOnly(Level.WARNING);
+        assertThat(judgeService("_suspect:a b")).extracting(Verdict::level).containsOnly(Level.CRITICAL);
     }
 }

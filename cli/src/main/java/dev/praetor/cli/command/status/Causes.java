@@ -20,7 +20,7 @@ final class Causes {
             return "The agent is unreachable";
         }
         String output = check.output().strip();
-        if (check.id().startsWith(HealthCheck.SUSPICION)) {
+        if (check.isSuspicion()) {
             return "Suspect" + (output.isEmpty() ? "" : ": " + ReportText.shorten(output, maxLength)) + " (check "
                     + Suspicions.markedBy(check.id()) + ")";
         }
