@@ -5,6 +5,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.Locale;
 
 /** A response whose body has not been read. Not thread-safe. */
 public final class OpenResponse {
@@ -24,6 +25,15 @@ public final class OpenResponse {
 
     public ResponseHead head() {
         return head;
+    }
+
+    boolean keepsConnection() {
+        return reader.isHttp11()
+                && (head.isChunked() || head.headers().containsKey("content-length"))
+                && !head.headers()
+                        .getOrDefault("connection", "")
+                        .toLowerCase(Locale.ROOT)
+                        .contains("close");
     }
 
     /** Copies the body as it arrives, and flushes after each write. Do not call this after a {@code HEAD} request. */

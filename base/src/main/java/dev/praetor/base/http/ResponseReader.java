@@ -47,6 +47,7 @@ final class ResponseReader {
     private final ResponseLimits limits;
     private byte[] buffer = new byte[256];
     private long headBytes;
+    private boolean http11;
 
     /** Whether the last line was a header of which only the start was kept. */
     private boolean truncated;
@@ -64,6 +65,7 @@ final class ResponseReader {
                 throw headBytes == 0 ? new EOFException("EOF") : unexpectedEof();
             }
             String status = status(line);
+            http11 = line.startsWith("HTTP/1.1 ");
             int code = Integer.parseInt(status, 0, 3, 10);
             List<Map.Entry<String, String>> repeated = new ArrayList<>();
             Map<String, String> headers = headers(required(line(Line.HEADER)), repeated);
@@ -71,6 +73,10 @@ final class ResponseReader {
                 return new ResponseHead(code, status, headers, repeated);
             }
         }
+    }
+
+    boolean isHttp11() {
+        return http11;
     }
 
     /** Returns the part of a status line after the protocol version. */

@@ -10,7 +10,7 @@ import java.util.Arrays;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/** A connection for one request. Closing the deadline that it was opened with closes it. Not thread-safe. */
+/** A connection for one request at a time. Closing the deadline that it was opened with closes it. Not thread-safe. */
 public final class WebConnection {
 
     private static final int UPLOAD_CHUNK = 64 << 10;
@@ -46,13 +46,24 @@ public final class WebConnection {
     }
 
     public OpenResponse send(WebRequest request, ResponseLimits limits) throws IOException {
-        write(request.encodeHead(forwardingProxy, false), request.body());
+        write(request.encodeHead(forwardingProxy, false, true), request.body());
         return response(limits);
+    }
+
+    /** Like {@link #send}, but does not ask the server to close the connection. */
+    public OpenResponse sendKeepingOpen(WebRequest request, ResponseLimits limits) throws IOException {
+        write(request.encodeHead(forwardingProxy, false, false), request.body());
+        return response(limits);
+    }
+
+    /** Returns whether another request may follow a response whose body has been read. */
+    public boolean isReusableAfter(OpenResponse response) {
+        return writeFailure == null && response.keepsConnection();
     }
 
     /** Sends a stream in place of the request's body, without buffering all of it. */
     public OpenResponse upload(WebRequest request, InputStream body, ResponseLimits limits) throws IOException {
-        write(request.encodeHead(forwardingProxy, true));
+        write(request.encodeHead(forwardingProxy, true, true));
         byte[] chunk = new byte[UPLOAD_CHUNK];
         int count;
         do {

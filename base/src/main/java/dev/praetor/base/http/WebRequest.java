@@ -64,8 +64,9 @@ public record WebRequest(String method, Url url, String host, Map<String, List<S
      * Encodes the request line and headers.
      *
      * @param proxy the proxy that forwards the request, or null for a direct connection or a tunnel
+     * @param last whether the server should close the connection after its response
      */
-    byte[] encodeHead(@Nullable ProxyAddress proxy, boolean chunked) {
+    byte[] encodeHead(@Nullable ProxyAddress proxy, boolean chunked, boolean last) {
         StringBuilder head = new StringBuilder(256);
         head.append(oneLine(method)).append(' ').append(proxy == null ? "" : url.origin());
         head.append(oneLine(url.requestTarget())).append(" HTTP/1.1\r\n");
@@ -74,7 +75,9 @@ public record WebRequest(String method, Url url, String host, Map<String, List<S
             append(head, "Transfer-Encoding", "chunked");
         }
         forEachHeader(proxy, chunked, (name, value) -> append(head, name, value));
-        return head.append("Connection: close\r\n\r\n").toString().getBytes(StandardCharsets.UTF_8);
+        return head.append(last ? "Connection: close\r\n\r\n" : "\r\n")
+                .toString()
+                .getBytes(StandardCharsets.UTF_8);
     }
 
     /** Returns the pseudo-headers and headers for HTTP/2 (RFC 9113 section 8.2). */

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Interrupts blocking socket I/O after a timeout by closing the socket. The working thread creates and closes the
  * deadline, which also closes the guarded socket.
  */
-public final class Deadline implements AutoCloseable {
+public final class Deadline implements Closeable {
 
     private final Timers.@Nullable Timeout timeout;
 
@@ -58,6 +58,12 @@ public final class Deadline implements AutoCloseable {
     public synchronized <T extends Closeable> T guardWrapper(T wrapper) {
         guarded = wrapper;
         return wrapper;
+    }
+
+    /** Stops guarding the socket and leaves it open. Returns false if it is too late for that. */
+    public synchronized boolean release() {
+        guarded = null;
+        return !finished;
     }
 
     /** Whether the deadline expired before the work finished. */

@@ -1,6 +1,8 @@
 package dev.praetor.cli.client;
 
 import dev.praetor.base.http.Url;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,8 +13,20 @@ import org.jspecify.annotations.Nullable;
  */
 record Address(Url url, @Nullable String socketPath) {
 
+    /** Parses {@code -http-addr} or its environment variable, which may list several addresses. */
+    static List<Address> parseAll(String text, boolean secure) throws ClientException {
+        List<Address> all = new ArrayList<>();
+        for (String each : text.split(",", -1)) {
+            if (each.isBlank() && !text.isEmpty()) {
+                throw new ClientException("the list of addresses has an empty entry; remove the extra comma");
+            }
+            all.add(parse(each.strip(), secure));
+        }
+        return all;
+    }
+
     /**
-     * Parses {@code -http-addr} or its environment variable.
+     * Parses one address.
      *
      * @param secure whether to use HTTPS instead of HTTP
      */
@@ -43,6 +57,11 @@ record Address(Url url, @Nullable String socketPath) {
             prefix = prefix.substring(0, prefix.length() - 1);
         }
         return new Address(new Url(scheme, "", rest, prefix, ""), null);
+    }
+
+    /** Returns what identifies a connection for a request to this address, which a redirect may send elsewhere. */
+    String key(Url request) {
+        return socketPath == null ? request.origin() : socketPath;
     }
 
     /** Returns the agent's URL with an escaped path and query, which are sent unchanged. */

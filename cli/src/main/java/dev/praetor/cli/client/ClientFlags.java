@@ -30,8 +30,8 @@ public final class ClientFlags {
     private final FlagSet flags = new FlagSet();
     private final Setting<String> address = flags.value(
             "http-addr",
-            "Agent `address` as host:port or a URL. Defaults to CONSUL_HTTP_ADDR, then to http://127.0.0.1:8500."
-                    + " CONSUL_HTTP_SSL=true selects HTTPS.");
+            "Agent `address` as host:port or a URL, or several separated by commas. Defaults to CONSUL_HTTP_ADDR,"
+                    + " then to http://127.0.0.1:8500. CONSUL_HTTP_SSL=true selects HTTPS.");
     private final Setting<String> token = flags.value(
             "token",
             "Secret of the ACL token to send. Defaults to CONSUL_HTTP_TOKEN, then to the agent's default token.");
@@ -75,7 +75,7 @@ public final class ClientFlags {
     public ConsulClient connect(Terminal terminal, String secret) throws ClientException {
         boolean secure = boolEnv(terminal, "CONSUL_HTTP_SSL", false);
         String location = flagOrEnv(address, terminal, "CONSUL_HTTP_ADDR");
-        if (secure || location.startsWith("https://")) {
+        if (secure || location.contains("https://")) {
             P256Provider.install();
         }
         ClientTls tls = new TlsSettings(
@@ -100,8 +100,8 @@ public final class ClientFlags {
                     "Authorization",
                     List.of("Basic " + Base64.getEncoder().encodeToString(pair.getBytes(StandardCharsets.UTF_8))));
         }
-        Address agent = Address.parse(location, secure);
-        ConsulClient client = new ConsulClient(agent, tls, ProxySettings.of(terminal.environment()), headers);
+        List<Address> agents = Address.parseAll(location, secure);
+        ConsulClient client = new ConsulClient(agents, tls, ProxySettings.of(terminal.environment()), headers);
         if (Build.current().runsAsConsul()) {
             return client;
         }

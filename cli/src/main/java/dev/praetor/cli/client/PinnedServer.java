@@ -41,7 +41,7 @@ public final class PinnedServer {
         for (X509Certificate certificate : presentedChain(address, serverName)) {
             if (Certificate.parse(PemText.of(certificate)).sha256().equals(caHash)) {
                 ClientTls tls = new ClientTls(null, List.of(certificate), serverName, true);
-                return new Verified(new ConsulClient(address, tls, ProxySettings.NONE, Map.of()), certificate);
+                return new Verified(new ConsulClient(List.of(address), tls, ProxySettings.NONE, Map.of()), certificate);
             }
         }
         throw new ClientException("its CA is not the one in the join token");

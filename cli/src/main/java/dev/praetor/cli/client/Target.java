@@ -1,6 +1,8 @@
 package dev.praetor.cli.client;
 
+import dev.praetor.base.go.GoDuration;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -57,6 +59,14 @@ public final class Target {
     public Target add(String name, String value) {
         query.computeIfAbsent(name, key -> new ArrayList<>()).add(value);
         return this;
+    }
+
+    /** Returns how long the agent may hold this request as a blocking query, without its jitter. */
+    Duration blockingTime() {
+        if (!query.containsKey("index") && !query.containsKey("hash")) {
+            return Duration.ZERO;
+        }
+        return GoDuration.parse(query.getOrDefault("wait", List.of("5m")).getFirst());
     }
 
     @Override

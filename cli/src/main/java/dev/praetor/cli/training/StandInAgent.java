@@ -137,7 +137,8 @@ public final class StandInAgent {
             return;
         }
         String body = request[0].equals("GET") ? read(request[1]) : "true";
-        String head = "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nX-Consul-Index: 1\r\nContent-Length: ";
+        String head = "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nX-Consul-Index: 1\r\n"
+                + "Connection: close\r\nContent-Length: ";
         socket.getOutputStream().write((head + body.length() + "\r\n\r\n" + body).getBytes(UTF_8));
     }
 

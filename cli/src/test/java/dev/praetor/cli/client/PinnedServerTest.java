@@ -52,7 +52,7 @@ final class PinnedServerTest {
                             () -> PinnedServer.connect("127.0.0.1:" + server.getLocalPort(), "00", "server.dc1.consul"))
                     .isInstanceOf(ClientException.class);
             ConsulClient client = new ConsulClient(
-                    Address.parse("127.0.0.1:" + server.getLocalPort(), true),
+                    Address.parseAll("127.0.0.1:" + server.getLocalPort(), true),
                     new ClientTls(null, null, "", false),
                     ProxySettings.NONE,
                     Map.of());

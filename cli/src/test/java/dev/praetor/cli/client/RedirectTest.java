@@ -71,7 +71,7 @@ final class RedirectTest {
     }
 
     private ConsulClient client(String url, Map<String, List<String>> headers) throws ClientException {
-        return new ConsulClient(Address.parse(url, false), tls, ProxySettings.NONE, headers);
+        return new ConsulClient(Address.parseAll(url, false), tls, ProxySettings.NONE, headers);
     }
 
     @Test

@@ -25,7 +25,15 @@ public final class Outage {
                     "timed out")
             + ")");
 
+    private static final Pattern NO_SERVER = Pattern.compile("(?:" + ErrorMessages.FORWARDED
+            + ")*+(?:No known Consul servers|Permission denied: token with AccessorID 'primary-dc-down' )");
+
     private Outage() {}
+
+    /** Returns whether an agent's error says that it had no server for a request or its token. Nothing was written. */
+    public static boolean foundNoServer(String message) {
+        return NO_SERVER.matcher(message).lookingAt();
+    }
 
     /** Returns whether the same call could succeed as soon as the servers respond again. */
     public static boolean caused(Throwable failure) {
