@@ -52,6 +52,7 @@ final class CommandNames {
         {"agent", "Runs a server or client agent"},
         {"catalog", "Queries the catalog of nodes and services"},
         {"catalog datacenters", "Lists known datacenters"},
+        {"catalog instances", "Lists service instances with their health"},
         {"catalog nodes", "Lists the nodes in a datacenter"},
         {"catalog services", "Lists the services in a datacenter"},
         {"config", "Manages config entries"},
@@ -178,6 +179,7 @@ final class CommandNames {
 
     /** The subcommands that Praetor adds to groups of Consul's free edition. */
     static final Set<String> EXTENSIONS = Set.of(
+            "catalog instances",
             "connect explain",
             "connect proxies",
             "kv mirror",

@@ -20,6 +20,7 @@ import dev.praetor.cli.command.ValidateCommand;
 import dev.praetor.cli.command.VersionCommand;
 import dev.praetor.cli.command.backup.SnapshotAgentCommand;
 import dev.praetor.cli.command.catalog.CatalogDatacentersCommand;
+import dev.praetor.cli.command.catalog.CatalogInstancesCommand;
 import dev.praetor.cli.command.catalog.CatalogNodesCommand;
 import dev.praetor.cli.command.catalog.CatalogServicesCommand;
 import dev.praetor.cli.command.config.ConfigDeleteCommand;
@@ -122,12 +123,14 @@ final class Commands {
                   used for service discovery.
 
                       $ praetor catalog datacenters
+                      $ praetor catalog instances web
                       $ praetor catalog nodes -service=web
                       $ praetor catalog services -tags
 
                   Run a subcommand with -h for details.
                 """, subcommandHelp("catalog"));
             case "catalog datacenters" -> new CatalogDatacentersCommand();
+            case "catalog instances" -> new CatalogInstancesCommand();
             case "catalog nodes" -> new CatalogNodesCommand();
             case "catalog services" -> new CatalogServicesCommand();
             case "config" -> new GroupCommand("""

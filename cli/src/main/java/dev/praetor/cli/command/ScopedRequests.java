@@ -105,7 +105,11 @@ public final class ScopedRequests {
 
     /** Builds a request that honors {@code -stale}. */
     public Target read(String path, Terminal terminal) {
-        return scope.applyScopeAndStale(new Target(path), terminal);
+        return read(new Target(path), terminal);
+    }
+
+    public Target read(Target target, Terminal terminal) {
+        return scope.applyScopeAndStale(target, terminal);
     }
 
     /** Builds a request without {@code -stale}. Many Consul commands accept that flag but never send it. */

@@ -114,7 +114,7 @@ public final class Values {
             }
             case "intention create" -> given.containsKey("file") ? names.files(prefix) : services(position, 2);
             case "intention check", "intention delete", "intention get", "connect explain" -> services(position, 2);
-            case "intention match", "status" -> services(position, 1);
+            case "catalog instances", "intention match", "status" -> services(position, 1);
             case "rtt" -> position < 2 ? nodes() : List.of();
             case "force-leave" -> position == 0 ? names.field("/v1/agent/members", "Name") : List.of();
             case "acl set-agent-token" ->
