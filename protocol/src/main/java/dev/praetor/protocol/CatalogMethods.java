@@ -121,6 +121,15 @@ public final class CatalogMethods {
             MaintenanceRequestCodec.INSTANCE,
             MaintenanceReplyCodec.INSTANCE);
 
+    /** {@link #MAINTENANCE_SET} with a minimum of passing instances. Older servers would ignore that field. */
+    public static final Method<MaintenanceRequest, MaintenanceReply> MAINTENANCE_SET_GUARDED = new Method<>(
+            "Catalog.MaintenanceSetGuarded",
+            PermissionRules.of(check(NODE, WRITE), check(SERVICE, WRITE)),
+            RateClass.WRITE,
+            Routing.write(),
+            MaintenanceRequestCodec.INSTANCE,
+            MaintenanceReplyCodec.INSTANCE);
+
     /** Reports an agent's progress with a maintenance order. Returns false if the order has ended. */
     public static final Method<MaintenanceUpdate, Boolean> MAINTENANCE_UPDATE = new Method<>(
             "Catalog.MaintenanceUpdate",

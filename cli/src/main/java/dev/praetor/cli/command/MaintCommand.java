@@ -1,6 +1,7 @@
 package dev.praetor.cli.command;
 
 import dev.praetor.base.go.GoQuote;
+import dev.praetor.base.time.SleepingTimers;
 import dev.praetor.cli.client.AclFiltering;
 import dev.praetor.cli.client.AclFiltering.Listing;
 import dev.praetor.cli.client.AgentResponse;
@@ -16,8 +17,10 @@ import dev.praetor.cli.terminal.EscapingStream;
 import dev.praetor.cli.terminal.Terminal;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.error.ErrorCode;
+import dev.praetor.model.maintenance.MaintenanceRequest;
 import dev.praetor.model.wire.Codecs;
 import dev.praetor.model.wire.JsonWriter;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -47,11 +50,18 @@ public final class MaintCommand implements Command {
             "node", "", "Name of any node in the catalog. Without it, the command applies to the agent's own node.");
     private final Setting<String> datacenter = commandFlags.string(
             "datacenter", "", "Datacenter of the node, if it is not the agent's own. Requires -node.");
+    private final Setting<Long> minPassing = commandFlags.integer(
+            "min-passing", 0, "With -enable, fails unless this many other instances of each drained service pass.");
+    private final Setting<Duration> wait = commandFlags.duration(
+            "wait",
+            Duration.ZERO,
+            "With -disable, first waits this long for the checks to pass. If they do not, the command fails and the"
+                    + " drain stays.");
     private final ReportFormat format = ReportFormat.extension(commandFlags);
     private final ScopedRequests requests = ScopedRequests.forAgent(commandFlags);
 
     public MaintCommand() {
-        commandFlags.extensions("node", "datacenter");
+        commandFlags.extensions("node", "datacenter", "min-passing", "wait");
     }
 
     @Override
@@ -68,8 +78,18 @@ public final class MaintCommand implements Command {
         if (!enable.get() && !disable.get()) {
             return list(agent, terminal);
         }
-        int code = node.isGiven() ? changeRemotely(agent, terminal) : change(agent, terminal);
-        if (code == 0 && enable.get()) {
+        try {
+            if (!node.isGiven()) {
+                agent.requireOneAgent();
+            }
+        } catch (ClientException e) {
+            return terminal.fail(errorPrefix() + e.getMessage() + ", or name the node with -node");
+        }
+        if (wait.isGiven()) {
+            return disableWhenPassing(agent, terminal);
+        }
+        int code = change(agent, terminal);
+        if (code == 0 && enable.get() && minPassing.get() == 0) {
             terminal.out().flush();
             new LastPassing(agent, datacenter.get()).warn(node.get(), service.get(), terminal);
         }
@@ -86,6 +106,12 @@ public final class MaintCommand implements Command {
         if (!enable.get() && !disable.get() && !service.get().isEmpty()) {
             return "Service requires either -enable or -disable";
         }
+        if (minPassing.isGiven() && (!enable.get() || minPassing.get() < 0 || minPassing.get() > Integer.MAX_VALUE)) {
+            return "-min-passing requires -enable and a number of instances";
+        }
+        if (wait.isGiven() && (!disable.get() || !wait.get().isPositive())) {
+            return "-wait requires -disable and a positive duration";
+        }
         if (format.isJson() && (enable.get() || disable.get())) {
             return "-format=json cannot be combined with -enable or -disable";
         }
@@ -99,7 +125,32 @@ public final class MaintCommand implements Command {
         return service.isGiven() && service.get().isEmpty() ? "-service must not be empty" : "";
     }
 
+    /** Keeps the drain until the checks pass, so that a broken release never gets traffic. */
+    private int disableWhenPassing(ConsulClient agent, Terminal terminal) {
+        String outcome = "Nothing was changed.";
+        try (SleepingTimers timers = new SleepingTimers("maint")) {
+            String name = node.isGiven() ? node.get() : AgentName.ofInstance(agent, service.get(), terminal);
+            PassingWait passing = new PassingWait(agent, timers, datacenter.get(), name, service.get());
+            passing.untilReady(wait.get());
+            outcome = "Maintenance mode has ended.";
+            int code = change(agent, terminal);
+            if (code == 0) {
+                passing.untilPassing(wait.get());
+            }
+            return code;
+        } catch (ClientException e) {
+            return terminal.fail(errorPrefix() + e.getMessage() + "\n" + outcome);
+        }
+    }
+
+    /** Only the leader can enforce a minimum. */
     private int change(ConsulClient agent, Terminal terminal) {
+        return node.isGiven() || minPassing.get() > 0
+                ? changeRemotely(agent, terminal)
+                : changeLocally(agent, terminal);
+    }
+
+    private int changeLocally(ConsulClient agent, Terminal terminal) {
         boolean wholeNode = service.get().isEmpty();
         Target target = (wholeNode
                         ? new Target("/v1/agent/maintenance")
@@ -119,14 +170,21 @@ public final class MaintCommand implements Command {
 
     private int changeRemotely(ConsulClient agent, Terminal terminal) {
         Map<String, Object> body =
-                Map.of("Node", node.get(), "ServiceID", service.get(), "Enable", enable.get(), "Reason", reason.get());
+                new TreeMap<>(Map.of("ServiceID", service.get(), "Enable", enable.get(), "Reason", reason.get()));
+        body.put("Node", node.isGiven() ? node.get() : MaintenanceRequest.OWN_NODE);
+        if (minPassing.get() > 0) {
+            body.put("MinPassing", minPassing.get());
+        }
         String note;
         try {
             AgentResponse response = putInterruptibly(agent, JsonWriter.encode(body, Codecs.ANY), terminal);
             // Agents add this header to every response of a known endpoint.
-            if (response.status() == 404 && !response.headers().containsKey("x-consul-default-acl-policy")) {
-                return terminal.fail(errorPrefix()
-                        + PraetorFeatures.unsupported("remote-maintenance").getMessage());
+            boolean unknownPath =
+                    response.status() == 404 && !response.headers().containsKey("x-consul-default-acl-policy");
+            if (unknownPath || (response.status() == 400 && response.text().contains("unknown field \"MinPassing\""))) {
+                String feature = minPassing.get() > 0 ? "min-passing" : "remote-maintenance";
+                return terminal.fail(
+                        errorPrefix() + PraetorFeatures.unsupported(feature).getMessage());
             }
             if (response.status() == 404 || response.status() == 409) {
                 return terminal.fail(errorPrefix() + response.text().strip());
@@ -135,9 +193,8 @@ public final class MaintCommand implements Command {
         } catch (ClientException e) {
             return terminal.fail(errorPrefix() + e.getMessage() + (mayHaveApplied(e) ? UNKNOWN_OUTCOME : ""));
         }
-        terminal.out()
-                .println(
-                        confirmation() + (service.get().isEmpty() ? " for " : " on node ") + GoQuote.quote(node.get()));
+        String where = (service.get().isEmpty() ? " for " : " on node ") + GoQuote.quote(node.get());
+        terminal.out().println(confirmation() + (node.isGiven() ? where : ""));
         if (!note.isEmpty()) {
             terminal.error().println(note);
         }
@@ -266,7 +323,11 @@ public final class MaintCommand implements Command {
 
                   $ praetor maint -enable -node=web1 -service=web-1
 
-              The command warns if it leaves a service without a passing instance.
+              The command warns if it leaves a service without a passing instance. In a
+              deploy, let it fail instead, and end the drain only once the checks pass:
+
+                  $ praetor maint -enable -service=web-1 -min-passing=2
+                  $ praetor maint -disable -service=web-1 -wait=1m
 
               Without -enable or -disable, the command prints the current maintenance
               status.\

@@ -5,6 +5,7 @@ import dev.praetor.model.request.WriteRequest;
 import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Inline;
 import dev.praetor.model.wire.Key;
+import dev.praetor.model.wire.OmitEmpty;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param serviceId empty for the whole node
  * @param enable required, so that an incomplete request cannot end maintenance
+ * @param minPassing the number of instances that must still pass in each service that the drain affects
  */
 @GoStruct("MaintenanceRequest")
 public record MaintenanceRequest(
@@ -22,8 +24,12 @@ public record MaintenanceRequest(
         @Key("ServiceID") String serviceId,
         @Nullable Boolean enable,
         String reason,
+        @OmitEmpty int minPassing,
         @Inline WriteRequest writeRequest)
         implements AddressedWrite {
+
+    /** In the HTTP API, stands for the node of the agent that receives the request. */
+    public static final String OWN_NODE = "_agent";
 
     private static final int MAX_REASON_BYTES = 1024;
 
@@ -41,6 +47,12 @@ public record MaintenanceRequest(
         }
         if (!enable && !reason.isEmpty()) {
             return "Reason may only be provided when Enable is true";
+        }
+        if (minPassing < 0) {
+            return "MinPassing must not be negative, but is " + minPassing;
+        }
+        if (!enable && minPassing > 0) {
+            return "MinPassing may only be provided when Enable is true";
         }
         int bytes = reason.getBytes(StandardCharsets.UTF_8).length;
         if (bytes > MAX_REASON_BYTES) {

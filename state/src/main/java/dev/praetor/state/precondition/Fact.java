@@ -18,7 +18,10 @@ public record Fact(Topic topic, @Nullable Object value) {
     /** Every precondition relies on this fact, so a command that contradicts it can have any effect. */
     public static final Fact EVERYTHING = about("everything", null);
 
-    /** Contradicted by every command that can end a session, and so change its keys and prepared queries. */
+    /**
+     * Contradicted by every command that can end a session, and so change its keys and prepared queries.
+     * That includes every catalog write.
+     */
     public static final Fact SESSIONS = about("sessions", null);
 
     private static final Topic KEYS = new Topic("keys", List.of());

@@ -28,6 +28,11 @@ public record Precondition(Function<StateReader, List<Fact>> reliesOn, List<Fact
         return new Precondition(state -> CatalogFacts.replacedBy(command.request(), state), Effects.of(command));
     }
 
+    /** For a catalog command that relies on the health of any instance. Every catalog write contradicts that. */
+    public static Precondition onHealth(Command command) {
+        return new Precondition(_ -> List.of(Fact.SESSIONS), Effects.of(command));
+    }
+
     /** For a write to a config entry. A new entry needs permission on the registered spelling of its name. */
     public static Precondition onEntry(String kind, String name) {
         Fact entry = Fact.entry(kind, name);

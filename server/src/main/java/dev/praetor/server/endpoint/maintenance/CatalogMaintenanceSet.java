@@ -70,6 +70,8 @@ record CatalogMaintenanceSet(ServerContext context, MaintenanceOrders orders)
     }
 
     private Reply<MaintenanceReply> setOnAgent(MaintenanceChange change, Permissions caller) {
+        // Only the check at the claim counts. This one spares the cluster an event for a drain that would fail.
+        MinPassing.require(change, state(), caller);
         Runnable prompt = () -> context.events()
                 .send(EventNames.REMOVAL, change.node().getBytes(StandardCharsets.UTF_8))
                 .whenDone(_ -> {});

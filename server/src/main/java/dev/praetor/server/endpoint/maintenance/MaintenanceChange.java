@@ -34,7 +34,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param check the maintenance check, with the stored spelling of the node and the instance
  */
-record MaintenanceChange(HealthCheck check, boolean enable) {
+record MaintenanceChange(HealthCheck check, boolean enable, int minPassing) {
+
+    private MaintenanceChange(HealthCheck check, MaintenanceRequest request) {
+        this(check, request.enables(), request.minPassing());
+    }
 
     /**
      * Finds a request's target, and requires the permission that its agent would.
@@ -48,15 +52,14 @@ record MaintenanceChange(HealthCheck check, boolean enable) {
             stored.requireOnNode(Resource.NODE, Access.WRITE, request.node());
             return node == null
                     ? null
-                    : new MaintenanceChange(MaintenanceChecks.ofNode(node.node(), request.reason()), request.enables());
+                    : new MaintenanceChange(MaintenanceChecks.ofNode(node.node(), request.reason()), request);
         }
         stored.requireInstance(request.node(), request.serviceId());
         ServiceInstance instance = CatalogReads.service(state, request.node(), request.serviceId());
         return node == null || instance == null
                 ? null
                 : new MaintenanceChange(
-                        MaintenanceChecks.ofService(node.node(), instance.service(), request.reason()),
-                        request.enables());
+                        MaintenanceChecks.ofService(node.node(), instance.service(), request.reason()), request);
     }
 
     String node() {
@@ -70,7 +73,7 @@ record MaintenanceChange(HealthCheck check, boolean enable) {
 
     /** Returns this change for an external node. Its check has no type, because a type means that an agent keeps it. */
     MaintenanceChange external() {
-        return new MaintenanceChange(HealthCheckBuilder.from(check).type("").build(), enable);
+        return new MaintenanceChange(HealthCheckBuilder.from(check).type("").build(), enable, minPassing);
     }
 
     /** Returns the IDs of the sidecars that this change should take out of the mesh. */
@@ -104,12 +107,14 @@ record MaintenanceChange(HealthCheck check, boolean enable) {
     /** Writes the change to the catalog in the caller's name. Enabling the mode again keeps the original reason. */
     Reply<?> write(Proposals proposals, String datacenter, Permissions caller) {
         Command command = command(datacenter);
-        return proposals.by(caller).holding(Precondition.onCatalog(command), command.request(), held -> {
+        Precondition precondition = minPassing == 0 ? Precondition.onCatalog(command) : Precondition.onHealth(command);
+        return proposals.by(caller).holding(precondition, command.request(), held -> {
             if (!hasSameTarget(held.state())) {
                 throw new RpcException(
                         ErrorCode.CONFLICT,
                         JoinErrors.CONFLICT + "the node or instance was removed or replaced. Nothing was changed.");
             }
+            MinPassing.require(this, held.state(), caller);
             return isShownBy(held.state())
                     ? Reply.of(false)
                     : held.propose(command, "").map(_ -> true);

@@ -35,6 +35,20 @@ final class MaintenanceMessages {
         return "The catalog has no " + target + "." + UNCHANGED + "Check the spelling, and that the agent is running.";
     }
 
+    static String tooFewPassing(String service, long remaining, int required) {
+        return "the drain would leave " + remaining + " passing " + (remaining == 1 ? "instance" : "instances") + " of "
+                + GoQuote.quote(service) + minimum(required);
+    }
+
+    static String tooFewPassingOfHidden(int required) {
+        return "the drain would leave too few passing instances of a service that the token cannot read"
+                + minimum(required);
+    }
+
+    private static String minimum(int required) {
+        return ", and the minimum is " + required + "." + UNCHANGED + "Try again when more instances pass.";
+    }
+
     static String down(MaintenanceChange change) {
         return agent(change) + " is down." + UNCHANGED + "Try again when it is running.";
     }

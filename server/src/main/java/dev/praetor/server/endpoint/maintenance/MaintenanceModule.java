@@ -14,7 +14,9 @@ public record MaintenanceModule(MaintenanceOrders orders) implements ServerModul
 
     @Override
     public void register(ModuleRegistry registry, ServerContext context) {
-        registry.method(CatalogMethods.MAINTENANCE_SET, new CatalogMaintenanceSet(context, orders));
+        CatalogMaintenanceSet set = new CatalogMaintenanceSet(context, orders);
+        registry.method(CatalogMethods.MAINTENANCE_SET, set);
+        registry.method(CatalogMethods.MAINTENANCE_SET_GUARDED, set);
         registry.method(CatalogMethods.MAINTENANCE_UPDATE, (update, permissions) -> {
             new StoredPermissions(permissions, context.proposals().state())
                     .requireOnNode(Resource.NODE, Access.WRITE, update.node());

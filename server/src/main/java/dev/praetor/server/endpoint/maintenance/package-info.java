@@ -20,6 +20,12 @@
  * <p>The invariant is that an agent applies only an order whose claim was granted. A deadline in the order would not
  * do, because an agent can freeze right after it has checked the time. Unlike removal marks, orders are only in the
  * leader's memory: a stored order could outlive its caller through a leader change or a snapshot.
+ *
+ * <p>A drain can require a minimum of passing instances ({@code MinPassing}). The leader counts them when it writes the
+ * check, with no other catalog write in flight, so the second of two concurrent drains sees the first. The count and its
+ * result are in the catalog, so a new leader needs nothing else. A drain of the agent's own instance takes the same path,
+ * because an agent that applied it first would stop the traffic before the leader could refuse. Such a request has its own
+ * RPC method, which an older server rejects instead of ignoring the minimum.
  */
 @NullMarked
 package dev.praetor.server.endpoint.maintenance;

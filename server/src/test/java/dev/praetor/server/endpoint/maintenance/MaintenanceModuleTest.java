@@ -221,6 +221,52 @@ class MaintenanceModuleTest {
     }
 
     @Test
+    void secondOfTwoDrainsInFlightSeesTheFirst() {
+        register("printer", "web");
+        register("scanner", "web");
+        cluster.delay(0);
+        Call<MaintenanceReply> first = drainKeeping("printer", "web-1", 2);
+        Call<MaintenanceReply> second = drainKeeping("scanner", "", 2);
+        cluster.resume(0);
+
+        assertThat(first.value().by()).isEqualTo("catalog");
+        assertThat(second.error()).contains("would leave 1 passing instance of \"web\", and the minimum is 2");
+        assertThat(CatalogReads.checks(state(), "scanner")).isEmpty();
+    }
+
+    @Test
+    void minimumIsCheckedWhenTheAgentClaims() {
+        register("printer", "web");
+        Call<MaintenanceReply> call = drainKeeping("web1", "web-1", 1);
+        MaintenanceOrder order = order();
+        drainKeeping("printer", "web-1", 1).value();
+
+        assertWithdrawn(order);
+        assertThat(ErrorCode.parse(call.error())).isEqualTo(ErrorCode.CONFLICT);
+    }
+
+    @Test
+    void nextLeaderEnforcesTheMinimumOfAWaitingRequest() {
+        cluster.start(2);
+        register("printer", "web");
+        Call<MaintenanceReply> call = drainKeeping("web1", "web-1", 1);
+        drainKeeping("printer", "web-1", 1).value();
+        cluster.consensus.isolate(List.of(TestCluster.id(0)));
+        leader.advance(TestCluster.ELECTION.multipliedBy(3));
+        cluster.consensus.heal();
+        leader.advance(TestCluster.ELECTION.multipliedBy(2));
+
+        assertThat(call.error()).contains("the minimum is 1");
+        assertThat(reason("web1")).isNull();
+    }
+
+    private Call<MaintenanceReply> drainKeeping(String node, String id, int minPassing) {
+        return leader.start(
+                CatalogMethods.MAINTENANCE_SET_GUARDED,
+                new MaintenanceRequest("", node, id, true, "", minPassing, TestServer.NO_TOKEN));
+    }
+
+    @Test
     void limitsReasonsAndWaitingOrders() {
         assertThat(set("web1", "", true, "é".repeat(513)).error()).contains("it has 1026 bytes");
         for (int count = 0; count < MaintenanceOrders.MAX_PER_NODE; count++) {
@@ -300,7 +346,7 @@ class MaintenanceModuleTest {
     private Call<MaintenanceReply> set(String node, String id, boolean enable, String reason) {
         return leader.start(
                 CatalogMethods.MAINTENANCE_SET,
-                new MaintenanceRequest("", node, id, enable, reason, TestServer.NO_TOKEN));
+                new MaintenanceRequest("", node, id, enable, reason, 0, TestServer.NO_TOKEN));
     }
 
     private IndexedNodeServiceList read() {

@@ -47,7 +47,7 @@ public final class ServerEndpoints {
         FeatureGateEndpoints.register(routes, guard);
         JoinEndpoints.register(routes, api);
         RemoveEndpoint.register(routes, api);
-        MaintenanceEndpoint.register(routes, api);
+        MaintenanceEndpoint.register(routes, api, nodeOfInstance);
         CaEndpoints.register(routes, api);
         FederationEndpoints.register(routes, api);
         PeeringEndpoints.register(routes, api);

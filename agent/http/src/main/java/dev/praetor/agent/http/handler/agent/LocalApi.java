@@ -105,9 +105,9 @@ public record LocalApi(
                         .map(built -> owned.instancesOrEmpty().isEmpty() ? built : ClusterApi.owned(built)));
     }
 
-    /** Returns the node of an instance that is registered through this agent, or that will be. */
+    /** Returns the node of an instance that is registered through this agent, or that will be. An empty ID means the agent. */
     public String nodeOf(String serviceId) {
-        return cluster.isEnabled() && !hasService(serviceId) ? Agentless.NODE : node.name();
+        return cluster.isEnabled() && !serviceId.isEmpty() && !hasService(serviceId) ? Agentless.NODE : node.name();
     }
 
     boolean hasService(String id) {

@@ -5,7 +5,7 @@ import dev.praetor.agent.http.Request;
 import org.jspecify.annotations.Nullable;
 
 /** The parameters of maintenance mode. */
-record MaintenanceParameters(boolean enable, String reason) {
+public record MaintenanceParameters(boolean enable, String reason) {
 
     /**
      * @throws HttpError 400 with Consul's message
@@ -15,8 +15,17 @@ record MaintenanceParameters(boolean enable, String reason) {
         if (enable == null) {
             throw new HttpError(400, "Missing value for enable");
         }
+        rejectMinPassing(request);
         return new MaintenanceParameters(
                 bool("enable", enable), request.parameters().text("reason"));
+    }
+
+    /** The minimum is not a query parameter, because Consul and older releases would ignore one. */
+    public static void rejectMinPassing(Request request) {
+        if (request.parameters().first("min-passing") != null) {
+            throw new HttpError(
+                    400, "Unknown parameter min-passing. Set MinPassing in the body of PUT /v1/praetor/maintenance.");
+        }
     }
 
     /** Returns the reason for which a registration enables maintenance mode, or null if it does not. */

@@ -11,6 +11,7 @@ import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.agent.http.Responses;
 import dev.praetor.agent.http.Routes;
+import dev.praetor.agent.http.handler.agent.MaintenanceParameters;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.error.ErrorMessages;
@@ -21,19 +22,22 @@ import dev.praetor.model.maintenance.MaintenanceRequestCodec;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.protocol.CatalogMethods;
+import java.util.function.UnaryOperator;
 
 /**
  * {@code PUT /v1/praetor/maintenance}: sets the maintenance mode of any node or service instance. As for any request, the
  * connection cancels it if it has {@code wait} and the client closes its side.
+ *
+ * @param nodeOfInstance returns the node of a service ID that this agent registers
  */
-public record MaintenanceEndpoint(Api api) implements Handler {
+public record MaintenanceEndpoint(Api api, UnaryOperator<String> nodeOfInstance) implements Handler {
 
-    public static void register(Routes routes, Api api) {
+    public static void register(Routes routes, Api api, UnaryOperator<String> nodeOfInstance) {
         routes.put("/v1/praetor/maintenance", "Set the maintenance mode of any node or instance")
                 .query(DATACENTER, "wait")
                 .body(MaintenanceRequest.class)
                 .returns(MaintenanceReply.class)
-                .handler(new MaintenanceEndpoint(api));
+                .handler(new MaintenanceEndpoint(api, nodeOfInstance));
     }
 
     @Override
@@ -45,26 +49,38 @@ public record MaintenanceEndpoint(Api api) implements Handler {
         if (violation != null) {
             throw new HttpError(400, violation);
         }
+        MaintenanceParameters.rejectMinPassing(request);
+        String datacenter = body.datacenter().isEmpty() ? common.datacenter(request) : body.datacenter();
+        boolean ownNode = body.node().equals(MaintenanceRequest.OWN_NODE) && datacenter.equals(api.datacenter());
+        boolean guarded = body.minPassing() > 0;
         MaintenanceRequest call = new MaintenanceRequest(
-                body.datacenter().isEmpty() ? common.datacenter(request) : body.datacenter(),
-                body.node(),
+                datacenter,
+                ownNode ? nodeOfInstance.apply(body.serviceId()) : body.node(),
                 body.serviceId(),
                 body.enable(),
                 body.reason(),
+                body.minPassing(),
                 WriteRequest.reportingIndex(common.token(request)));
-        return api.call(CatalogMethods.MAINTENANCE_SET, call, request)
-                .otherwise(cause -> Reply.failed(explain(cause)))
+        return api.call(
+                        guarded ? CatalogMethods.MAINTENANCE_SET_GUARDED : CatalogMethods.MAINTENANCE_SET,
+                        call,
+                        request)
+                .otherwise(cause -> Reply.failed(explain(cause, guarded)))
                 .map(response -> Responses.withIndex(response(response.value()), response));
     }
 
-    private static Throwable explain(Throwable cause) {
+    private static Throwable explain(Throwable cause, boolean guarded) {
         return switch (ErrorCode.of(cause)) {
             case UNKNOWN_METHOD ->
                 new HttpError(
                         501,
-                        "The servers run Consul or a Praetor release before 0.8.0. Nothing was changed. Upgrade them,"
-                                + " or run the maint command on the node itself.");
+                        guarded
+                                ? "A server runs Consul or a Praetor release before 0.10.0, which cannot enforce"
+                                        + " MinPassing. Nothing was changed. Upgrade the servers."
+                                : "The servers run Consul or a Praetor release before 0.8.0. Nothing was changed."
+                                        + " Upgrade them, or run the maint command on the node itself.");
             case OUTCOME_UNKNOWN -> new HttpError(504, ErrorMessages.original(cause));
+            case CONFLICT -> new HttpError(409, ErrorMessages.original(cause));
             default -> cause;
         };
     }
