@@ -282,7 +282,7 @@ groups:
           summary: "ACLs block a registration on {{ $labels.instance }}"
           description: The agent's log names the registration that needs a token.
 
-      # The next two rules need service:read for Prometheus's token. They drop the label "instance", so that an election
+      # The next three rules need service:read for Prometheus's token. They drop the label "instance", so that an election
       # does not restart them. A service whose last instance has deregistered reports zeros for an hour.
       - alert: PraetorNoHealthyInstance
         expr: max by (job, service) (consul_praetor_service_instances{status="passing"}) == 0
@@ -301,6 +301,15 @@ groups:
         annotations:
           summary: "Instances of {{ $labels.service }} reject their configuration, and may fail at their next restart"
           description: Run "praetor kv status" for the reason, and correct the change or roll it back.
+
+      - alert: PraetorTwoPrimaries
+        expr: max by (job, service) (consul_praetor_service_extra_primaries) > 0
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: "A database of {{ $labels.service }} accepts writes, but is not the listed primary"
+          description: Run "praetor status {{ $labels.service }}" to find it. Stop it, and rebuild it as a replica.
 
       - alert: PraetorFileDescriptorsLow
         expr: process_open_fds / process_max_fds > 0.8 and on (job, instance) consul_runtime_alloc_bytes

@@ -28,7 +28,7 @@ shared_buffers = 16MB
 fsync = off
 wal_retrieve_retry_interval = 500ms
 # A standby follows whichever server is the primary.
-primary_conninfo = 'host=127.0.0.11,127.0.0.12,127.0.0.13 port=5440 user=standby password=standby-secret target_session_attrs=primary'
+primary_conninfo = 'host=127.0.0.11,127.0.0.12,127.0.0.13 port=5440 user=standby password=standby-secret target_session_attrs=primary connect_timeout=2'
 END
     run postgres --single -D db1 -c log_checkpoints=off postgres >/dev/null <<END
 CREATE USER monitor PASSWORD 'monitor-secret'

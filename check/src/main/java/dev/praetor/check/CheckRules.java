@@ -1,8 +1,11 @@
 package dev.praetor.check;
 
+import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.model.catalog.HealthCheck;
 import java.net.MalformedURLException;
+import java.time.Duration;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -64,6 +67,13 @@ public final class CheckRules {
     }
 
     private static @Nullable String postgresViolation(Probe probe) {
+        Duration maxLag = Objects.requireNonNullElse(probe.maxLag(), Duration.ZERO);
+        if (maxLag.isNegative()) {
+            return "MaxLag must be positive, not " + GoDuration.format(maxLag);
+        }
+        if (maxLag.isPositive() && !probe.role().equals("replica")) {
+            return "MaxLag can only be set for PostgreSQL checks with the Role \"replica\"";
+        }
         if (probe.postgreSQL().isEmpty()) {
             return probe.role().isEmpty() ? null : "Role can only be set for PostgreSQL checks";
         }

@@ -65,6 +65,7 @@ public final class CheckSchedule {
     private final boolean probesWhileOverdue;
     private final ResponseTimes times = new ResponseTimes();
     private final Assessment assessment;
+    private final DatabaseResults database = new DatabaseResults();
     private final ListenerHistory port;
     private final @Nullable EarlyProbeLimit limit;
     private final EarlyProbeLimit.Allowance allowance;
@@ -252,7 +253,8 @@ public final class CheckSchedule {
     }
 
     /** Records a probe's result, and returns its effect, or null if a regular probe has superseded it. */
-    public @Nullable CheckUpdate finish(ProbeReason reason, CheckResult result, long now) {
+    public @Nullable CheckUpdate finish(ProbeReason reason, CheckResult probed, long now) {
+        CheckResult result = database.interpret(probed, assessment.isCritical(), now);
         boolean failed = result.status().equals(HealthCheck.CRITICAL);
         CheckUpdate update;
         if (reason == ProbeReason.REGULAR) {

@@ -11,9 +11,10 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
- * One PostgreSQL session, which logs in and queries the server's role. The login alone proves nothing: a pooler such as
+ * One PostgreSQL session, which logs in and runs queries. The login alone proves nothing: a pooler such as
  * PgBouncer completes it from cached parameters, even while the database is down. Owned by the probing thread.
  */
 final class PostgresLogin {
@@ -34,39 +35,39 @@ final class PostgresLogin {
 
     private final PostgresWire wire;
     private final PostgresUrl url;
-    private final boolean needsRole;
 
-    /** Without {@code needsRole}, a database that does not support the query passes too. */
-    PostgresLogin(PostgresWire wire, PostgresUrl url, boolean needsRole) {
-        this.needsRole = needsRole;
+    PostgresLogin(PostgresWire wire, PostgresUrl url) {
         this.wire = wire;
         this.url = url;
     }
 
-    /**
-     * Runs the session, and returns {@code primary}, {@code replica}, or an empty string if the role is unknown.
-     *
-     * @throws PostgresWire.Refusal if the server rejects the login or the query
-     */
-    String run() throws IOException {
+    /** @throws PostgresWire.Refusal if the server rejects the login */
+    void logIn() throws IOException {
         wire.sendStartup(url.user(), url.database());
         authenticate();
         // Until ReadyForQuery, the server can still refuse, for example because the database does not exist.
         skipUntilReady();
-        wire.sendQuery("SELECT pg_is_in_recovery()");
-        String role;
+    }
+
+    /**
+     * Returns the only value of a query.
+     *
+     * @param optional whether to return null if the database does not support the query
+     */
+    @Nullable
+    String query(String sql, boolean optional) throws IOException {
+        wire.sendQuery(sql);
+        String value = null;
         try {
-            role = receiveRole();
+            value = receiveValue();
         } catch (PostgresWire.Refusal refusal) {
-            if (needsRole || !refusal.isUnsupportedQuery()) {
+            if (!optional || !refusal.isUnsupportedQuery()) {
                 throw refusal;
             }
-            role = "";
         }
         // A pooler discards its connection to the database if a client leaves during a query.
         skipUntilReady();
-        wire.sendTerminate();
-        return role;
+        return value;
     }
 
     private void skipUntilReady() throws IOException {
@@ -76,7 +77,7 @@ final class PostgresLogin {
         } while (message.type() != 'Z');
     }
 
-    private String receiveRole() throws IOException {
+    private String receiveValue() throws IOException {
         Message row = wire.receive();
         while (row.type() != 'D') {
             if (row.type() == 'Z') {
@@ -86,11 +87,7 @@ final class PostgresLogin {
         }
         // The number of columns and the length of the first precede its text.
         row.readBytes(Short.BYTES + Integer.BYTES);
-        return switch (row.readText()) {
-            case "f" -> "primary";
-            case "t" -> "replica";
-            default -> throw PostgresWire.invalidResponse();
-        };
+        return row.readText();
     }
 
     private void authenticate() throws IOException {

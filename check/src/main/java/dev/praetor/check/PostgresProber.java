@@ -4,6 +4,7 @@ import dev.praetor.base.socket.Deadline;
 import dev.praetor.base.time.Timers;
 import dev.praetor.check.PostgresUrl.SslMode;
 import dev.praetor.check.PostgresWire.Refusal;
+import dev.praetor.model.catalog.DatabaseReport;
 import dev.praetor.model.catalog.OtherRole;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
@@ -12,16 +13,19 @@ import java.net.MalformedURLException;
 import java.net.Socket;
 import javax.net.ssl.SSLException;
 
-/** Logs in to a PostgreSQL server, and compares the role that it reports with the check's. */
+/** Logs in to a PostgreSQL server, compares its role with the check's, and reports its state of replication. */
 record PostgresProber(Probe check, int outputMaximum, Timers timers, Dialer dialer) implements Prober {
+
+    static final String FULL = "no connection slot is free for the check (SQLSTATE 53300)";
 
     @Override
     public CheckResult probe() {
         try (Deadline deadline = new Deadline(timers, check.effectiveTimeout())) {
             PostgresUrl url = PostgresUrl.parse(check.postgreSQL());
             CheckResult result = run(url, deadline);
-            return new CheckResult(
-                    result.status(), Output.truncateHead("PostgreSQL " + url + ": " + result.output(), outputMaximum));
+            String output = "PostgreSQL " + url + ": " + result.output();
+            boolean parsed = output.endsWith(FULL) || DatabaseReport.isConclusive(output);
+            return new CheckResult(result.status(), parsed ? output : Output.truncateHead(output, outputMaximum));
         } catch (MalformedURLException invalid) {
             // A definition from a restored snapshot has not been validated.
             return CheckResult.critical(String.valueOf(invalid.getMessage()));
@@ -30,14 +34,14 @@ record PostgresProber(Probe check, int outputMaximum, Timers timers, Dialer dial
 
     private CheckResult run(PostgresUrl url, Deadline deadline) {
         try {
-            return compareRole(connect(url, deadline));
+            return connect(url, deadline);
         } catch (IOException cause) {
             return CheckResult.critical(deadline.isExpired() ? "i/o timeout" : describe(cause, url.password()));
         }
     }
 
-    /** Logs in as {@code sslmode} prescribes, and returns the server's role. */
-    private String connect(PostgresUrl url, Deadline deadline) throws IOException {
+    /** Logs in as {@code sslmode} prescribes. */
+    private CheckResult connect(PostgresUrl url, Deadline deadline) throws IOException {
         Socket socket = dialer.connect(url.address(), deadline);
         SslMode mode = url.sslMode();
         if (mode == SslMode.DISABLE) {
@@ -61,7 +65,7 @@ record PostgresProber(Probe check, int outputMaximum, Timers timers, Dialer dial
     }
 
     /** As with libpq's {@code prefer}, a server may offer TLS but admit the user only without it. */
-    private String retryWithoutTls(PostgresUrl url, Deadline deadline, IOException tlsFailure) throws IOException {
+    private CheckResult retryWithoutTls(PostgresUrl url, Deadline deadline, IOException tlsFailure) throws IOException {
         try {
             return logIn(dialer.connect(url.address(), deadline), url);
         } catch (Refusal refusal) {
@@ -69,21 +73,42 @@ record PostgresProber(Probe check, int outputMaximum, Timers timers, Dialer dial
         }
     }
 
-    private String logIn(Socket socket, PostgresUrl url) throws IOException {
+    private CheckResult logIn(Socket socket, PostgresUrl url) throws IOException {
         var wire = new PostgresWire(new BufferedInputStream(socket.getInputStream()), socket.getOutputStream());
-        return new PostgresLogin(wire, url, !check.role().isEmpty()).run();
+        PostgresLogin session = new PostgresLogin(wire, url);
+        session.logIn();
+        CheckResult result = inspect(session);
+        wire.sendTerminate();
+        return result;
     }
 
-    private CheckResult compareRole(String role) {
-        if (check.role().isEmpty() || check.role().equals(role)) {
-            return CheckResult.passing(role.isEmpty() ? "Success" : "Success (" + role + ")");
+    private CheckResult inspect(PostgresLogin session) throws IOException {
+        String inRecovery =
+                session.query(PostgresQueries.IN_RECOVERY, check.role().isEmpty());
+        if (inRecovery == null) {
+            return CheckResult.passing("Success");
         }
-        return CheckResult.critical(OtherRole.reason(role));
+        String role = switch (inRecovery) {
+            case "f" -> "primary";
+            case "t" -> "replica";
+            default -> throw PostgresWire.invalidResponse();
+        };
+        String success = "Success (" + role + ")";
+        if (check.role().isEmpty()) {
+            return CheckResult.passing(success);
+        }
+        if (!check.role().equals(role)) {
+            return CheckResult.critical(OtherRole.reason(role));
+        }
+        String report = session.query(PostgresQueries.report(role, check.maxLag()), true);
+        return CheckResult.passing(
+                success + ", " + (report == null ? "but the server hides its replication state" : report));
     }
 
     private static String describe(IOException failure, String password) {
         return switch (failure) {
             case EOFException _ -> "the server closed the connection";
+            case Refusal refusal when refusal.isTooManyConnections() -> FULL;
             // Only the server's text is masked. A gap in a fixed message would reveal the password.
             case Refusal _
             when !password.isEmpty() -> String.valueOf(failure.getMessage()).replace(password, "hidden");

@@ -64,10 +64,15 @@ final class PostgresWire {
             return sqlState.equals("28000");
         }
 
+        boolean isTooManyConnections() {
+            return sqlState.equals("53300");
+        }
+
         /** Whether a database rejected the query itself, as opposed to a pooler that cannot reach the database. */
         boolean isUnsupportedQuery() {
             return sqlState.equals("42883") // undefined_function
                     || sqlState.equals("42501") // insufficient_privilege
+                    || sqlState.equals("55000") // object_not_in_prerequisite_state
                     || sqlState.equals("0A000"); // feature_not_supported
         }
 

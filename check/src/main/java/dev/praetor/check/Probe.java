@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param expectBody an RE2 expression that the HTTP response body must match, or empty
  * @param postgreSQL the URL of a database to log in to, which may contain a password
  * @param role {@code primary} or {@code replica} if the database must have that role, or empty
+ * @param maxLag how far a replica may be behind; null or zero for no limit
  */
 @GoStruct("CheckType")
 public record Probe(
@@ -73,7 +74,10 @@ public record Probe(
         String expectBody,
 
         @Addition(json = true) @OmitEmpty String postgreSQL,
-        @Addition(json = true) @OmitEmpty String role) {
+        @Addition(json = true) @OmitEmpty String role,
+
+        @Addition(json = true) @OmitEmpty @Alias("max_lag") @Nullable
+        Duration maxLag) {
 
     private static final Duration EARLY_UDP_TIMEOUT = Duration.ofMillis(500);
 

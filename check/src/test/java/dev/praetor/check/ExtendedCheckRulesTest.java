@@ -31,6 +31,8 @@ class ExtendedCheckRulesTest {
         "TTL":"1s","ExpectBody":"s3cret"                  | ExpectBody can only be set for HTTP checks
         "HTTP":"h","Role":"primary"                       | Role can only be set for PostgreSQL checks
         "PostgreSQL":"postgres://u@h","Role":"master"     | Role must be "primary" or "replica", not "master"
+        "PostgreSQL":"postgres://u@h","MaxLag":"1s"       | MaxLag can only be set for PostgreSQL checks with the Role
+        "PostgreSQL":"postgres://u@h","max_lag":"-1s"     | MaxLag must be positive, not -1s
         "PostgreSQL":"postgres://u@h","TCP":"h:1"         | PostgreSQL cannot be combined
         "PostgreSQL":"postgres://u@h","Interval":"0s"     | Interval must be > 0 for PostgreSQL checks
         "PostgreSQL":"host=h password=s3cret"             | PostgreSQL URL must have the form

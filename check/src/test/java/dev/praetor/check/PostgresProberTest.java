@@ -44,8 +44,8 @@ class PostgresProberTest {
     }
 
     @Test
-    void sendsOneQuery() throws Exception {
-        assertThat(probe("disable", "replica", ACCEPTED + message('N', "Mnote\0\0") + READY + result("t")))
+    void checkWithoutARoleSendsOneQuery() throws Exception {
+        assertThat(probe("disable", "", ACCEPTED + message('N', "Mnote\0\0") + READY + result("t")))
                 .isEqualTo("passing Success (replica)");
         assertThat(received.substring(8))
                 .isEqualTo("user\0u\0database\0db\0application_name\0praetor-check\0\0"
@@ -70,6 +70,21 @@ class PostgresProberTest {
         String response = ACCEPTED + READY + message('E', "SERROR\0C42883\0Mno such function\0\0") + READY;
         assertThat(probe("disable", "", response)).isEqualTo("passing Success");
         assertThat(probe("disable", "primary", response)).startsWith("critical ERROR: no such function");
+    }
+
+    @Test
+    void serverThatHidesItsReplicationStateStillPasses() throws Exception {
+        String role = ACCEPTED + READY + result("f");
+        assertThat(probe("disable", "primary", role + message('E', "SERROR\0C42501\0Mdenied\0\0") + READY))
+                .isEqualTo("passing Success (primary), but the server hides its replication state");
+        assertThat(probe("disable", "primary", role + message('E', "SERROR\0C57014\0Mcanceled\0\0")))
+                .startsWith("critical ERROR: canceled");
+    }
+
+    @Test
+    void recognizesAFullServer() throws Exception {
+        assertThat(probe("disable", "primary", message('E', "SFATAL\0C53300\0Mtoo many clients\0\0")))
+                .isEqualTo("critical " + PostgresProber.FULL);
     }
 
     @Test
@@ -211,7 +226,9 @@ class PostgresProberTest {
     }
 
     private static void logIn(InputStream in, ByteArrayOutputStream out) throws IOException {
-        new PostgresLogin(new PostgresWire(in, out), PostgresUrl.parse("postgres://u:s3cret@127.0.0.1"), true).run();
+        var session = new PostgresLogin(new PostgresWire(in, out), PostgresUrl.parse("postgres://u:s3cret@127.0.0.1"));
+        session.logIn();
+        session.query(PostgresQueries.IN_RECOVERY, false);
     }
 
     /** The response to a query with one value. */

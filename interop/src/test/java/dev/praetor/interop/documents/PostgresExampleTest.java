@@ -5,14 +5,20 @@ import dev.praetor.interop.agent.ExternalProgram;
 import dev.praetor.interop.agent.Postgres;
 import dev.praetor.interop.agent.Prerequisites;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the README of {@code examples/postgresql} with the example's own files, and the page that builds on it. */
 @Tag("slow")
@@ -39,15 +45,51 @@ final class PostgresExampleTest {
         PageRun.check(README.toString(), Files.readString(README), directory, ExpectedOutput::matches);
     }
 
+    /** The script prints how long each failover took. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    @Timeout(value = 10, unit = TimeUnit.MINUTES)
+    void noWriteReachesAnOldPrimary(boolean agentless) throws IOException, InterruptedException {
+        List.of("haproxy", "iptables", "python3").forEach(ExternalProgram::require);
+        try (InputStream script = Objects.requireNonNull(getClass().getResourceAsStream("/postgresql/failover.py"))) {
+            Files.copy(script, directory.resolve("failover.py"));
+        }
+        edit("databases.sh", "fsync = off", "fsync = off\nmax_connections = 20");
+        edit("services.hcl", "\"replica\"\n", "\"replica\"\n max_lag = \"1s\"\n");
+        // Neither setting may hide the facts that the checks report.
+        edit("agentless.hcl", "agentless {", "discard_check_output = true\ncheck_output_max_size = 10\nagentless {");
+        String setup = setup();
+        if (!agentless) {
+            edit("agentless.hcl", "agent_api = true", "");
+            setup = setup.replace("health/node/agentless", "health/state/any");
+        }
+        String page = setup + """
+            <!-- run: haproxy -q -db -f haproxy.cfg & -->
+            <!-- run: python3 failover.py >failover.log -->
+            <!-- run: ./databases.sh remove -->
+            """;
+
+        PageRun.check("the example's setup + failover.py", page, directory, ExpectedOutput::matches);
+        System.out.print(Files.readString(directory.resolve("failover.log")));
+    }
+
+    private void edit(String file, String text, String replacement) throws IOException {
+        Path path = directory.resolve(file);
+        Files.writeString(path, Files.readString(path).replace(text, replacement));
+    }
+
+    private static String setup() throws IOException {
+        String example = Files.readString(README);
+        return example.substring(0, example.indexOf("## Connect through HAProxy"));
+    }
+
     @Test
     void pgBouncerFollowsAPromotionThroughConsulTemplate() throws IOException, InterruptedException {
         Path binary = Path.of(IntegrationsTest.binary("consul_template")).toAbsolutePath();
         Prerequisites.requireInstalled(Files.isExecutable(Path.of("/usr/sbin/pgbouncer")), "PgBouncer");
         Files.createSymbolicLink(Files.createDirectory(directory.resolve("bin")).resolve("consul-template"), binary);
-        String example = Files.readString(README);
-        String setup = example.substring(0, example.indexOf("## Connect through HAProxy"));
         ManualRun page = ManualRun.selected("postgresql").getFirst();
 
-        PageRun.check("the example's setup + " + page, setup + page.text(), directory, ExpectedOutput::matches);
+        PageRun.check("the example's setup + " + page, setup() + page.text(), directory, ExpectedOutput::matches);
     }
 }

@@ -213,6 +213,19 @@ final class AlertRulesTest {
                 .isEqualTo(200));
         assertFires("PraetorConfigRejected", healthy, this::scrape);
 
+        // PostgresExampleTest shows that real databases report this.
+        for (int number = 1; number <= 2; number++) {
+            String primary = """
+                {"Node": "db%1$d", "Address": "127.0.0.1", "Service": {"Service": "pg"}, "Check": {"Name": "role",
+                 "ServiceID": "pg", "Type": "postgresql", "Status": "passing",
+                 "Output": "PostgreSQL db%1$d:5432: Success (primary), system 7, timeline 2, started %1$d"}}
+                """.formatted(number);
+            eventually(() -> assertThat(client.put("/v1/catalog/register" + AS_ROOT, primary)
+                            .statusCode())
+                    .isEqualTo(200));
+        }
+        assertFires("PraetorTwoPrimaries", healthy, this::scrape);
+
         eventually(() -> assertThat(client.put("/v1/agent/service/maintenance/web" + AS_ROOT + "&enable=true", "")
                         .statusCode())
                 .isEqualTo(200));

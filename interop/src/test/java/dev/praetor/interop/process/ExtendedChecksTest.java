@@ -39,7 +39,7 @@ class ExtendedChecksTest {
 
     /** The URL without its scheme and port, the status, and part of the output. */
     private static final String LOGINS = """
-        trusted@127.0.0.1/postgres?sslmode=disable           | passing  | Success (primary)
+        trusted@127.0.0.1/postgres?sslmode=disable           | passing  | , timeline 1, started 2
         clear:s3cret@127.0.0.1/postgres?sslmode=disable      | passing  | Success
         clear:s3cret2@127.0.0.1/postgres                     | critical | password authentication failed
         scram:s3cret@127.0.0.1/postgres?sslmode=disable      | passing  | Success
@@ -131,7 +131,8 @@ class ExtendedChecksTest {
         assertThat(Files.readAllLines(database.resolve("log")))
                 .filteredOn(line -> line.contains("statement:"))
                 .isNotEmpty()
-                .allMatch(line -> line.endsWith("SELECT pg_is_in_recovery()"));
+                .allMatch(line ->
+                        line.endsWith("SELECT pg_is_in_recovery()") || line.endsWith("FROM pg_control_system()"));
     }
 
     @Test

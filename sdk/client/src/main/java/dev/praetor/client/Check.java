@@ -334,6 +334,18 @@ public final class Check {
     }
 
     /**
+     * Keeps a replica out of discovery while it lags by more than a limit, as long as a primary and another replica serve.
+     * The check also needs {@link Role#REPLICA}.
+     *
+     * @param limit the greatest age of the last replayed transaction while newer WAL is waiting
+     * @return a modified copy
+     */
+    public Check maxLag(Duration limit) {
+        require(type == Type.POSTGRESQL, "maxLag");
+        return option("MaxLag", limit);
+    }
+
+    /**
      * Sets any field of the agent's check definition, such as {@code Method}, {@code Header}, {@code TLSSkipVerify},
      * {@code FailuresBeforeCritical} or {@code DeregisterCriticalServiceAfter}.
      *

@@ -7,9 +7,9 @@ import dev.praetor.check.Probe;
 import dev.praetor.check.StoredChecks;
 import dev.praetor.model.agentless.AgentlessSettings;
 import dev.praetor.model.agentless.CheckHeartbeat;
+import dev.praetor.model.catalog.DatabaseReport;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.HealthCheckBuilder;
-import dev.praetor.model.catalog.OtherRole;
 import dev.praetor.model.catalog.ServicePolicy;
 import dev.praetor.server.clock.RunningTime;
 import dev.praetor.state.StateSnapshot;
@@ -146,11 +146,11 @@ final class TrackedCheck {
 
     /** Records a probe's result, and returns whether it must be written at once, as a new status must. */
     boolean report(CheckResult result, boolean discardOutput, long now) {
-        String newOutput = discardOutput ? "" : result.output();
+        String newOutput = discardOutput && !DatabaseReport.isConclusive(result.output()) ? "" : result.output();
         outputUnwritten |= !newOutput.equals(output());
-        boolean roleChanged = OtherRole.differs(newOutput, output());
+        boolean urgent = DatabaseReport.isUrgent(newOutput, output());
         boolean statusChanged = set(result.status(), newOutput, !result.inconclusive(), now);
-        return statusChanged || roleChanged;
+        return statusChanged || urgent;
     }
 
     /** Records a heartbeat, and returns whether the status changed. */
@@ -188,7 +188,7 @@ final class TrackedCheck {
             leaseStartedAt = now;
         }
         boolean changed = !newStatus.equals(status);
-        output.set(newOutput, changed || OtherRole.differs(newOutput, output()));
+        output.set(newOutput, changed || DatabaseReport.isUrgent(newOutput, output()));
         if (changed) {
             status = newStatus;
         }

@@ -12,8 +12,8 @@ import dev.praetor.check.Probe;
 import dev.praetor.check.ProbeBuilder;
 import dev.praetor.check.ProbeReason;
 import dev.praetor.check.StoredChecks;
+import dev.praetor.model.catalog.DatabaseReport;
 import dev.praetor.model.catalog.HealthCheck;
-import dev.praetor.model.catalog.OtherRole;
 import dev.praetor.model.probe.ProbeDelay;
 import dev.praetor.model.probe.ProbeOrder;
 import dev.praetor.model.probe.ProbeReport;
@@ -53,7 +53,10 @@ final class ProbeJob {
     private ProbeReason running = ProbeReason.REGULAR;
     private String reportedStatus = "";
     private boolean reportedInconclusive;
-    private boolean reportedOtherRole;
+
+    /** The last reported output, if a change of it is urgent. Other outputs can be large. */
+    private String reportedDatabase = "";
+
     private long reportedNanos;
     private boolean overdue;
 
@@ -121,18 +124,17 @@ final class ProbeJob {
         String status = shown.status();
         long elapsed = nowNanos - reportedNanos;
         boolean recheck = !status.equals(HealthCheck.PASSING) && elapsed >= RECHECK_INTERVAL.toNanos();
-        boolean otherRole = OtherRole.isReportedBy(result.output());
         boolean unchanged = status.equals(reportedStatus)
                 && result.inconclusive() == reportedInconclusive
-                && otherRole == reportedOtherRole;
+                && !DatabaseReport.isUrgent(shown.output(), reportedDatabase);
         if (unchanged && elapsed < updateInterval.toNanos() && !recheck) {
             return null;
         }
         reportedStatus = status;
         reportedInconclusive = result.inconclusive();
-        reportedOtherRole = otherRole;
+        reportedDatabase = DatabaseReport.isUrgent(shown.output(), "") ? shown.output() : "";
         reportedNanos = nowNanos;
-        String output = Output.truncateHead(result.output(), outputMaxSize + OUTPUT_PREFIX_BYTES);
+        String output = Output.truncateHead(shown.output(), outputMaxSize + OUTPUT_PREFIX_BYTES);
         return new ProbeReport(id, status, output, result.inconclusive());
     }
 }

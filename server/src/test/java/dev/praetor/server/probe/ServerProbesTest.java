@@ -377,6 +377,21 @@ class ServerProbesTest {
     }
 
     @Test
+    void writesANewTimelineAtOnceAndKeepsAFullDatabasePassing() {
+        probes.register("web");
+        for (int timeline = 1; timeline <= 3; timeline++) {
+            String output = "PostgreSQL db:5432: Success (primary), system 7, timeline " + timeline + ", started 1";
+            probes.targets = (_, _) -> CheckResult.passing(output);
+            probes.advance(6);
+            assertThat(probes.check("web").output()).isEqualTo(output);
+        }
+        probes.targets = (_, _) ->
+                CheckResult.critical("PostgreSQL db:5432: no connection slot is free for the check (SQLSTATE 53300)");
+        probes.advance(6);
+        assertThat(probes.check("web").status()).isEqualTo("passing");
+    }
+
+    @Test
     void ignoresTheResultOfAReplacedDefinition() {
         probes.latency = target -> target.equals("new") ? Duration.ofSeconds(9) : Duration.ofMillis(50);
         probes.register("web");

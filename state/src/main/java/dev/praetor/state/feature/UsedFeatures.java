@@ -54,6 +54,12 @@ public final class UsedFeatures {
         return request(SystemMetadataRequest.UPSERT, feature.name());
     }
 
+    /** Returns whether a request stores the last name of a version. */
+    public static boolean raisesTo(Record request, ClusterVersion version) {
+        return request instanceof SystemMetadataRequest write
+                && write.entry().key().equals(PREFIX + version.names().getLast());
+    }
+
     /** Returns whether the stored key of a system metadata record belongs to a feature. */
     public static boolean isFeatureKey(Bytes key) {
         return key.startsWith(Bytes.of(PREFIX));

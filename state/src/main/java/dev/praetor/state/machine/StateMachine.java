@@ -17,6 +17,7 @@ import dev.praetor.state.command.Command;
 import dev.praetor.state.command.CommandFailedException;
 import dev.praetor.state.command.CommandRejectedException;
 import dev.praetor.state.command.CommandType;
+import dev.praetor.state.database.DatabaseArbiter;
 import dev.praetor.state.feature.UsedFeatures;
 import dev.praetor.state.kv.RestoredKeys;
 import dev.praetor.state.lifecycle.TouchedSubjects;
@@ -216,6 +217,7 @@ public final class StateMachine {
     private @Nullable Object handle(Command command) {
         Object result = command.type().apply(command.request(), transaction);
         VirtualIpStore.afterCommand(transaction);
+        DatabaseArbiter.afterCommand(command.request(), transaction);
         TouchedSubjects.raiseMarks(transaction);
         return result;
     }
@@ -342,8 +344,12 @@ public final class StateMachine {
             tables = Reindexing.apply(transaction, tables, index);
         }
         transaction = new Transaction(tables);
+        transaction.begin(index);
+        DatabaseArbiter.rebuild(transaction);
+        TouchedSubjects.raiseMarks(transaction);
+        transaction.takeChanges();
         published = null;
-        setCheckpoint(StateSnapshot.of(index, offset, floor, tables));
+        setCheckpoint(StateSnapshot.of(index, offset, floor, transaction.freeze()));
     }
 
     private List<TableVersion<?>> withPreservedTables(StateSnapshot restored) {

@@ -6,6 +6,7 @@ import dev.praetor.state.candidate.CandidateStateModule;
 import dev.praetor.state.config.ConfigEntryStateModule;
 import dev.praetor.state.connect.CaStateModule;
 import dev.praetor.state.coordinate.CoordinateStateModule;
+import dev.praetor.state.database.DatabaseTables;
 import dev.praetor.state.federation.FederationStateModule;
 import dev.praetor.state.heartbeat.HeartbeatStateModule;
 import dev.praetor.state.history.HistoryStateModule;
@@ -41,6 +42,7 @@ public final class StateModules {
             CatalogStateModule.MODULE,
             ConfigEntryStateModule.MODULE,
             CoordinateStateModule.MODULE,
+            DatabaseTables.MODULE,
             FederationStateModule.MODULE,
             HeartbeatStateModule.MODULE,
             HistoryStateModule.MODULE,

@@ -5,6 +5,7 @@ import dev.praetor.agent.local.LocalState;
 import dev.praetor.base.time.Clock;
 import dev.praetor.check.CheckResult;
 import dev.praetor.check.CheckUpdate;
+import dev.praetor.model.catalog.DatabaseReport;
 import dev.praetor.model.catalog.HealthCheck;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -69,7 +70,7 @@ final class CheckResultWriter {
                 ? current
                 : current.with(
                         shown.status(),
-                        discardOutput ? "" : shown.output(),
+                        discardOutput && !DatabaseReport.isConclusive(shown.output()) ? "" : shown.output(),
                         update.early() ? current.criticalSinceNanos() : criticalSince(current, shown.status()));
         return next.suspect(discardOutput && update.suspicion() != null ? "" : update.suspicion());
     }

@@ -6,6 +6,7 @@ import dev.praetor.base.go.GoQuote;
 import dev.praetor.check.CheckDefinition;
 import dev.praetor.check.CheckDefinitionBuilder;
 import dev.praetor.check.CheckType;
+import dev.praetor.model.catalog.Exclusions;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.StandIn;
 import java.util.ArrayList;
@@ -151,7 +152,7 @@ record DefinitionConverter(String node, CheckRunners runners, SidecarSettings si
     }
 
     private @Nullable String rejection(String checkId, CheckType type, Origin origin) {
-        for (String prefix : List.of(HealthCheck.SUSPICION, StandIn.PREFIX)) {
+        for (String prefix : List.of(HealthCheck.SUSPICION, StandIn.PREFIX, Exclusions.PREFIX)) {
             // The catalog ignores the case of IDs.
             if (checkId.regionMatches(true, 0, prefix, 0, prefix.length())) {
                 return "Check ID " + GoQuote.quote(checkId) + " is reserved; choose one that does not start with "

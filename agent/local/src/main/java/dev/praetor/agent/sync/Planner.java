@@ -6,10 +6,11 @@ import dev.praetor.agent.local.LocalCheck;
 import dev.praetor.agent.local.LocalService;
 import dev.praetor.agent.local.LocalSnapshot;
 import dev.praetor.agent.sync.SyncPlan.Standing;
+import dev.praetor.model.catalog.DatabaseReport;
 import dev.praetor.model.catalog.Endpoints;
+import dev.praetor.model.catalog.Exclusions;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.NodeService;
-import dev.praetor.model.catalog.OtherRole;
 import dev.praetor.model.catalog.ServicePolicy;
 import dev.praetor.model.catalog.StandIn;
 import java.util.ArrayList;
@@ -244,7 +245,8 @@ final class Planner {
         private void compare(String checkId, boolean pending) {
             LocalCheck check = local.check(checkId);
             HealthCheck stored = remote.check(checkId);
-            if (check == null && stored == null) {
+            // The servers add and remove exclusions.
+            if (check == null && (stored == null || Exclusions.isId(checkId))) {
                 comparedChecks.add(checkId);
             } else if (check != null && check.check().serviceId().equals(id)) {
                 comparedChecks.add(checkId);
@@ -278,7 +280,7 @@ final class Planner {
             boolean first = stored.output().isEmpty() && !stored.type().equals("alias");
             // A held check is critical whatever was last reported, so the leader may not know this status.
             boolean urgent =
-                    first || ServicePolicy.isHeld(stored) || OtherRole.differs(check.output(), stored.output());
+                    first || ServicePolicy.isHeld(stored) || DatabaseReport.isUrgent(check.output(), stored.output());
             if (urgent || !rules.canDefer().test(check.checkId())) {
                 return true;
             }

@@ -19,6 +19,7 @@ import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.ManualTimers;
 import dev.praetor.build.Seed;
+import dev.praetor.model.catalog.Exclusions;
 import dev.praetor.model.catalog.NodeBuilder;
 import dev.praetor.model.catalog.NodeServiceBuilder;
 import dev.praetor.model.removal.PendingRemoval;
@@ -332,6 +333,28 @@ class AntiEntropyTest {
         assertThat(writes()).isEmpty();
         check("critical", otherRole);
         assertThat(writes()).containsExactly("+check x " + otherRole);
+    }
+
+    @Test
+    void sendsANewTimelineAtOnce() {
+        String primary = "PostgreSQL db:5432: Success (primary), system 7, timeline %d, started 1";
+        start();
+        check("passing", primary.formatted(1));
+        writes();
+        check("passing", primary.formatted(2));
+        assertThat(writes()).containsExactly("+check x " + primary.formatted(2));
+    }
+
+    /** Removing it would make the servers forget the newer timeline. */
+    @Test
+    void leavesAnExclusionAlone() {
+        service("pg");
+        start();
+        writes();
+        catalog.checks.put("_excluded:x", Exclusions.of("n", "pg", "_excluded:x", "Old primary"));
+        catalog.checks.put("stray", Exclusions.of("n", "pg", "stray", ""));
+        timers.advance(Duration.ofMinutes(2));
+        assertThat(writes()).containsExactly("-check stray");
     }
 
     @Test

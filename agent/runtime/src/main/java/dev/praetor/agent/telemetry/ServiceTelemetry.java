@@ -8,8 +8,10 @@ import dev.praetor.base.metrics.RestrictedSeries;
 import dev.praetor.base.time.Clock;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.model.catalog.HealthCheck;
+import dev.praetor.state.database.DatabaseArbiter;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 
@@ -35,6 +37,7 @@ public final class ServiceTelemetry {
         metrics.collector(telemetry::observe);
         metrics.restrictedGauge("praetor.service.instances", telemetry::instances);
         metrics.restrictedGauge("praetor.service.config_rejected", telemetry::rejections);
+        metrics.restrictedGauge("praetor.service.extra_primaries", telemetry::extraPrimaries);
     }
 
     /** Runs on the timer thread, so it must not wait while a reader counts a large catalog. That count observes too. */
@@ -74,6 +77,19 @@ public final class ServiceTelemetry {
     private static RestrictedSeries series(Count count, String status, int instances) {
         List<Label> labels = List.of(new Label("service", count.service()), new Label("status", status));
         return new RestrictedSeries(count.service(), labels, instances);
+    }
+
+    /** Only the affected services have a series. */
+    private List<RestrictedSeries> extraPrimaries() {
+        Map<String, Integer> counts = new TreeMap<>();
+        if (consensus.leadership().leading()) {
+            DatabaseArbiter.extraPrimaries(consensus.snapshot()).forEach(name -> counts.merge(name, 1, Integer::sum));
+        }
+        return counts.entrySet().stream()
+                .limit(ServiceCensus.MAX_SERVICES)
+                .map(count -> new RestrictedSeries(
+                        count.getKey(), List.of(new Label("service", count.getKey())), count.getValue()))
+                .toList();
     }
 
     private List<RestrictedSeries> rejections() {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.praetor.base.text.ShellWord;
 import dev.praetor.model.agentless.Agentless;
+import dev.praetor.model.catalog.Exclusions;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.ServicePolicy;
 import dev.praetor.model.catalog.Suspicions;
@@ -70,6 +71,11 @@ final class CheckRemedies {
                 "The check " + Suspicions.markedBy(check.checkId())
                         + " is suspect, so the instance gets no new traffic. It"
                         + " returns with the first response, and fails only if that check does.";
+            case Exclusions.TYPE ->
+                "The servers keep this database out of discovery, and its own check cannot change that. Rebuild an old"
+                    + " or second primary as a replica, or repair a stale replica's replication. To return to an old"
+                    + " primary on purpose, stop the newer one, and remove this check with PUT"
+                    + " /v1/catalog/deregister.";
             case "alias" -> "This check mirrors another service or node. Its output names the failing check.";
             case "session" -> "Create a session with the name that this check tracks.";
             default ->
