@@ -125,7 +125,8 @@ in_api "$praetor" connect envoy -sidecar-for api -grpc-addr '[fd00::a]:8502' -bo
 grep -qF '"::1"' api.json
 [[ $(<without-loopback.json) == *'"127.0.0.1"'* && $(<without-loopback.json) != *'"::1"'* ]]
 
-# Nothing asks for IPv6 in a dual-stack namespace, so the command warns.
+# IPv6 cannot bypass the proxy in a dual-stack namespace either.
 in_api ip addr add 192.0.2.2/24 dev eth0
-[[ $(in_api "$praetor" connect redirect-traffic -proxy-uid 0 -proxy-inbound-port 1 2>&1) == *'bypass the proxy'* ]]
+in_api "$praetor" connect redirect-traffic -proxy-uid 0 -proxy-inbound-port 1
+[[ $(in_api nft list table inet consul_tproxy) != *'nfproto ipv6 return'* ]]
 echo PASSED

@@ -15,17 +15,10 @@ import org.jspecify.annotations.Nullable;
  */
 record Firewall(String namespace) {
 
-    /** Returns whether the namespace has an IPv6 address besides loopback and link-local ones. */
+    /** Any address counts, because neighbors can reach a link-local one, and a global one can appear later. */
     boolean hasIpv6() {
         String addresses = tryRun("cat", "/proc/net/if_inet6");
-        return addresses != null
-                && addresses.lines().anyMatch(line -> !line.startsWith("0000") && !line.startsWith("fe80"));
-    }
-
-    /** Returns whether the namespace has IPv6, but no IPv4 route. */
-    boolean isIpv6Only() {
-        String routes = tryRun("cat", "/proc/net/route");
-        return routes != null && routes.lines().count() <= 1 && hasIpv6();
+        return addresses != null && !addresses.isBlank();
     }
 
     void install(Redirection redirection) throws IOException {
@@ -35,7 +28,11 @@ record Firewall(String namespace) {
             try {
                 installWithIptables(redirection);
             } catch (IOException e) {
-                throw new IOException(e.getMessage() + "; nftables is not usable: " + nftablesFailure.getMessage(), e);
+                String advice = String.valueOf(e.getMessage()).contains(Family.IPV6.program)
+                        ? ". To let IPv6 bypass the proxy instead, pass -ipv6=false"
+                        : "";
+                throw new IOException(
+                        e.getMessage() + "; nftables is not usable: " + nftablesFailure.getMessage() + advice, e);
             }
             return;
         }

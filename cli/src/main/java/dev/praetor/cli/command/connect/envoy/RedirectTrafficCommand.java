@@ -1,7 +1,6 @@
 package dev.praetor.cli.command.connect.envoy;
 
 import dev.praetor.base.Lists;
-import dev.praetor.cli.client.AgentResponse;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ClientFlags;
 import dev.praetor.cli.client.CommandSetup;
@@ -52,9 +51,7 @@ public final class RedirectTrafficCommand implements Command {
     private final Setting<String> namespace = own.string(
             "netns", "", "Path of the network namespace to change, such as /var/run/netns/web. Requires nsenter.");
     private final Setting<Boolean> ipv6 = own.bool(
-            "ipv6",
-            "Redirects IPv6 as well as IPv4. Defaults to true if the proxy, its agent or -consul-dns-ip has an IPv6"
-                    + " address, or if the namespace has only IPv6.");
+            "ipv6", "Redirects IPv6 as well as IPv4. Defaults to true unless IPv6 is disabled in the namespace.");
 
     public RedirectTrafficCommand() {
         own.extensions("ipv6");
@@ -65,13 +62,7 @@ public final class RedirectTrafficCommand implements Command {
         parse(arguments, terminal);
         try {
             Firewall firewall = new Firewall(namespace.get());
-            Redirection redirection = redirection(terminal, firewall::isIpv6Only);
-            firewall.install(redirection);
-            if (!redirection.ipv6() && !ipv6.isGiven() && firewall.hasIpv6()) {
-                terminal.error()
-                        .println("Warning: the network namespace has an IPv6 address, and IPv6 connections bypass the"
-                                + " proxy. Add -ipv6 to redirect them, or -ipv6=false to hide this warning.");
-            }
+            firewall.install(redirection(terminal, firewall::hasIpv6));
         } catch (ClientException | UnavailableException e) {
             return terminal.fail("==> " + e.getMessage());
         } catch (IOException e) {
@@ -86,17 +77,18 @@ public final class RedirectTrafficCommand implements Command {
     }
 
     /** Reads the flags and the proxy's registration. Changes nothing. */
-    Redirection redirection(Terminal terminal, BooleanSupplier ipv6Only) throws ClientException {
+    Redirection redirection(Terminal terminal, BooleanSupplier hasIpv6) throws ClientException {
         int inbound = Ports.parse("-proxy-inbound-port", inboundPort.get());
         int outbound = Ports.parse("-proxy-outbound-port", outboundPort.get());
         if (uid.get().isEmpty()) {
             throw new ClientException("-proxy-uid is required");
         }
+        boolean usesIpv6 = ipv6.isGiven() ? ipv6.get() : hasIpv6.getAsBoolean();
         if (proxyId.get().isEmpty()) {
             if (inbound == 0) {
                 throw new ClientException("either -proxy-id or -proxy-inbound-port are required");
             }
-            return redirection(inbound, outbound, List.of(), ipv6.isGiven() ? ipv6.get() : ipv6Only.getAsBoolean());
+            return redirection(inbound, outbound, List.of(), usesIpv6);
         }
         if (inbound != 0 || outbound != Redirection.DEFAULT_OUTBOUND_PORT) {
             throw new ClientException(
@@ -115,23 +107,7 @@ public final class RedirectTrafficCommand implements Command {
         }
         Message transparent = ProxyRegistration.object(proxy.proxy().get("TransparentProxy"));
         outbound = Ports.parse("OutboundListenerPort", transparent.get("OutboundListenerPort"));
-        boolean usesIpv6 = ipv6.isGiven()
-                ? ipv6.get()
-                : proxy.hasIpv6Address() || advertisesIpv6(agent) || ipv6Only.getAsBoolean();
         return redirection(inbound, outbound, plaintextPorts(proxy, agent, scoped), usesIpv6);
-    }
-
-    /** Returns false if the token lacks {@code agent:read}, as that of a proxy often does. */
-    private static boolean advertisesIpv6(ConsulClient agent) throws ClientException {
-        AgentResponse response = agent.get(new Target("/v1/agent/self"));
-        if (response.status() == 403) {
-            return false;
-        }
-        Message debug = ProxyRegistration.object(
-                ProxyRegistration.object(response.json()).get("DebugConfig"));
-        return !ProxyRegistration.object(debug.get("TaggedAddresses"))
-                .string("lan_ipv6")
-                .isEmpty();
     }
 
     private Redirection redirection(int inbound, int outbound, List<String> plaintextPorts, boolean usesIpv6)

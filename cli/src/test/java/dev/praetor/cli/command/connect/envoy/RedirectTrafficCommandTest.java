@@ -20,11 +20,11 @@ class RedirectTrafficCommandTest {
     private static final String EXCLUSIONS = " -consul-dns-port 8600 -exclude-uid envoy -exclude-inbound-port ssh"
             + " -exclude-outbound-port 1:9 -exclude-outbound-cidr 192.0.2.0/255.255.255.0,2001:DB8::/32";
 
-    private static Redirection redirection(boolean ipv6Only, List<String> arguments) throws ClientException {
+    private static Redirection redirection(boolean hasIpv6, List<String> arguments) throws ClientException {
         Terminal terminal = new Terminal(InputStream.nullInputStream(), System.out, System.err, Map.of());
         RedirectTrafficCommand command = new RedirectTrafficCommand();
         command.parse(arguments, terminal);
-        return command.redirection(terminal, () -> ipv6Only);
+        return command.redirection(terminal, () -> hasIpv6);
     }
 
     private static Redirection redirection(String arguments) throws ClientException {
@@ -108,9 +108,8 @@ class RedirectTrafficCommandTest {
         "-ipv6=false, true, false",
         "-consul-dns-ip 2001:db8::1, false, true"
     })
-    void leavesIpv6AloneUnlessTheProxyNeedsIt(String flags, boolean ipv6Only, boolean redirected)
-            throws ClientException {
-        String script = NftablesRules.script(redirection(ipv6Only, List.of((FLAGS + " " + flags).split(" "))));
+    void redirectsIpv6IfTheNamespaceHasIt(String flags, boolean hasIpv6, boolean redirected) throws ClientException {
+        String script = NftablesRules.script(redirection(hasIpv6, List.of((FLAGS + " " + flags).split(" "))));
 
         assertThat(script.contains("meta nfproto ipv6 return")).isNotEqualTo(redirected);
     }
@@ -138,7 +137,6 @@ class RedirectTrafficCommandTest {
         try (FakeAgent agent = new FakeAgent()) {
             agent.respond("GET /v1/agent/service/p", """
                 {"Kind": "connect-proxy", "Port": 1, "Proxy": {"DestinationServiceName": "web", "DestinationServiceID": "w",
-                 "LocalServiceAddress": "::1",
                  "Config": {"bind_port": "2", "envoy_stats_bind_addr": "0.0.0.0:4"}, "TransparentProxy": {"OutboundListenerPort": 3},
                  "Expose": {"Checks": true, "Paths": [{"ListenerPort": 5}]}}}\
                 """);
@@ -152,23 +150,6 @@ class RedirectTrafficCommandTest {
             assertThat(redirection.exclusions().inboundPorts())
                     .map(Redirection.PortRange::first)
                     .containsExactly("4", "5", "6");
-            assertThat(redirection.ipv6()).isTrue();
-        }
-    }
-
-    @Test
-    void failsInsteadOfLeavingIpv6OpenIfTheAgentReturnsAnError() throws ClientException {
-        try (FakeAgent agent = new FakeAgent()) {
-            agent.respond("GET /v1/agent/service/p", """
-                {"Kind": "connect-proxy", "Port": 1, "Proxy": {"DestinationServiceName": "web"}}\
-                """);
-            String arguments = "-proxy-uid 7 -proxy-id p -http-addr " + agent.address();
-
-            agent.respond("GET /v1/agent/self", 403, "Permission denied");
-            assertThat(redirection(arguments).ipv6()).isFalse();
-
-            agent.respond("GET /v1/agent/self", 429, "Too many connections");
-            assertThatThrownBy(() -> redirection(arguments)).hasMessageContaining("429");
         }
     }
 
