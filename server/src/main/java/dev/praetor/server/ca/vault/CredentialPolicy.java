@@ -79,10 +79,19 @@ public final class CredentialPolicy {
      * @param stored the current configuration, whose files remain allowed for its own address
      */
     public void check(CAConfiguration requested, @Nullable CAConfiguration stored) {
+        check(requested, stored, false);
+    }
+
+    /**
+     * @param restored whether it comes from a snapshot or takeover, which only a management token can start. It may then
+     *     use any Vault if this server names none, so that a rebuilt cluster signs certificates without further steps
+     */
+    private void check(CAConfiguration requested, @Nullable CAConfiguration stored, boolean restored) {
         Use wanted = use(requested);
         Use current = stored == null || isUntrusted(stored) ? Use.NONE : use(stored);
         Use configured = read(settings.config());
         Use ambient = read(Map.of());
+        boolean anyRecipient = restored && configured.address().isEmpty();
         wanted.files().forEach((purpose, file) -> {
             if (current.has(purpose, file) && current.hasRecipientOf(wanted)) {
                 return;
@@ -90,8 +99,7 @@ public final class CredentialPolicy {
             boolean offered = ambient.has(purpose, file)
                     || Stream.concat(DEFAULT_DIRECTORIES.stream(), settings.credentialDirectories().stream())
                             .anyMatch(directory -> contains(directory, file));
-            // If the server's files name no Vault address, the API caller may send an offered credential to any.
-            if (offered && configured.address().isEmpty()) {
+            if (offered && anyRecipient) {
                 return;
             }
             if (!offered && !configured.has(purpose, file) && !current.has(purpose, file)) {
@@ -103,15 +111,17 @@ public final class CredentialPolicy {
                 throw wrongRecipient("the Vault credential " + GoQuote.quote(file), wanted);
             }
         });
-        checkAws(wanted, current, configured, ambient);
+        checkAws(
+                wanted,
+                current,
+                configured,
+                anyRecipient || configured.hasRecipientOf(wanted) || ambient.hasRecipientOf(wanted));
     }
 
     /** The server's AWS identity is offered like a file in an allowed directory. */
-    private static void checkAws(Use wanted, Use current, Use configured, Use ambient) {
-        boolean namedRecipient = configured.hasRecipientOf(wanted) || ambient.hasRecipientOf(wanted);
+    private static void checkAws(Use wanted, Use current, Use configured, boolean allowedRecipient) {
         if (wanted.usesAwsIdentity()
-                && !namedRecipient
-                && !configured.address().isEmpty()
+                && !allowedRecipient
                 && !(current.usesAwsIdentity() && current.hasRecipientOf(wanted))) {
             throw wrongRecipient("the server's AWS identity", wanted);
         }
@@ -141,7 +151,7 @@ public final class CredentialPolicy {
     /** Returns a snapshot's configuration, marked for {@link #checkBeforeUse} if it is not allowed. */
     public CAConfiguration admitRestored(CAConfiguration restored, @Nullable CAConfiguration stored) {
         try {
-            check(restored, stored);
+            check(restored, stored, true);
             return restored;
         } catch (RpcException denied) {
             Map<String, @Nullable Object> marked = new TreeMap<>();
@@ -156,7 +166,7 @@ public final class CredentialPolicy {
     /** Throws {@link RpcException} if a restored configuration is still not allowed. */
     public void checkBeforeUse(CAConfiguration config) {
         if (isUntrusted(config)) {
-            check(config, null);
+            check(config, null, true);
         }
     }
 

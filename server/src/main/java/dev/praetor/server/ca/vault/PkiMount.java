@@ -41,12 +41,12 @@ record PkiMount(VaultClient client, VaultSettings.Mount mount) {
     }
 
     void create(String description, Map<String, String> config) throws IOException {
-        manage("POST", Map.of("type", "pki", "description", description, "config", config))
+        client.call(
+                        "POST",
+                        mount.namespace(),
+                        "sys/mounts/" + mount.path(),
+                        Map.of("type", "pki", "description", description, "config", config))
                 .requireSuccess();
-    }
-
-    VaultResponse manage(String method, @Nullable Map<String, ?> body) throws IOException {
-        return client.call(method, mount.namespace(), "sys/mounts/" + mount.path(), body);
     }
 
     /** Applies the settings that a policy for mounts that Vault's operators manage may deny. */
@@ -86,9 +86,15 @@ record PkiMount(VaultClient client, VaultSettings.Mount mount) {
     void discard(Issuer replaced) {
         Issuer current = defaultIssuer();
         if (current != null && !current.id().equals(replaced.id())) {
-            attempt("DELETE", "issuer/" + replaced.id(), null);
-            discardKey(replaced.keyId());
+            var _ = delete(replaced);
         }
+    }
+
+    /** Deletes an issuer and its key, and returns whether the issuer is gone. */
+    boolean delete(Issuer issuer) {
+        boolean deleted = attempt("DELETE", "issuer/" + issuer.id(), null) != null;
+        discardKey(issuer.keyId());
+        return deleted;
     }
 
     /** Imports the certificate for a key that the engine has generated, and makes it the default issuer. */

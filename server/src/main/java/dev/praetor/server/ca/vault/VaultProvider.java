@@ -137,11 +137,14 @@ public final class VaultProvider implements CaProvider {
 
     /**
      * Whether this provider created a certificate as its intermediate. The SPIFFE ID is not enough, because an external
-     * CA that serves as the root has it too, so the subject must also have the generated format.
+     * CA that serves as the root has it too, so the subject must also have the generated format. Its prefix
+     * tells the primary from a secondary that shares the mount.
      */
     private boolean isOwnIntermediate(Certificate certificate) {
         return certificate.names().uris().contains(context.authorityUri())
-                && certificate.subject().matches("CN=(pri|sec)-\\w+\\.vault\\.ca\\.\\w+\\.consul")
+                && certificate
+                        .subject()
+                        .matches("CN=" + (context.primary() ? "pri" : "sec") + "-\\w+\\.vault\\.ca\\.\\w+\\.consul")
                 && !certificate.isIssuedBy(certificate);
     }
 
@@ -233,7 +236,10 @@ public final class VaultProvider implements CaProvider {
                         }));
     }
 
-    /** Unmounts the intermediate, unless the successor uses its path. The root is never removed. */
+    /**
+     * Deletes this datacenter's intermediate, unless the successor uses its path. The mount stays, because an operator may
+     * have created it, and other datacenters may have issuers in it. The root is never removed.
+     */
     @Override
     public void retire(CAConfiguration successor) {
         if (successor.provider().equals(CAConfiguration.VAULT)) {
@@ -249,12 +255,11 @@ public final class VaultProvider implements CaProvider {
             return;
         }
         VaultClient.THREADS.execute(() -> {
-            try {
-                intermediateMount.manage("DELETE", null).requireSuccess();
-            } catch (IOException | RpcException failure) {
+            PkiMount.Issuer issuer = intermediateMount.defaultIssuer();
+            if (issuer == null || !isOwnIntermediate(issuer.certificate()) || !intermediateMount.delete(issuer)) {
                 LOG.atWarn()
-                        .addKeyValue("error", failure.getMessage())
-                        .log("failed to unmount the previous intermediate CA");
+                        .addKeyValue("path", settings.intermediate().path())
+                        .log("left the previous intermediate CA in Vault; unmount its path if nothing else uses it");
             }
         });
     }

@@ -1,5 +1,6 @@
 package dev.praetor.server.ca.vault;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.praetor.model.connect.CAConfiguration;
@@ -77,11 +78,15 @@ class CredentialPolicyTest {
     }
 
     @Test
-    void serverWithoutAnAddressAllowsItsDirectoriesForAnyVault(@TempDir Path allowed) throws IOException {
+    void serverWithoutAnAddressSendsItsFilesToNoVault(@TempDir Path allowed) throws IOException {
         String token = Files.createFile(allowed.resolve("token")).toString();
         CAConfiguration config = config(VAULT, auth("kubernetes", Map.of("token_path", token)));
-        policy(Map.of(), allowed.toString()).check(config, null);
+        assertThatThrownBy(() -> policy(Map.of(), allowed.toString()).check(config, null))
+                .hasMessageContaining(BAD_RECIPIENT);
         assertThatThrownBy(() -> policy(Map.of()).check(config, null)).hasMessageContaining(BAD_FILE);
+        // A rebuilt cluster must sign again without further steps.
+        assertThat(policy(Map.of(), allowed.toString()).admitRestored(config, null))
+                .isEqualTo(config);
     }
 
     @Test
@@ -107,7 +112,8 @@ class CredentialPolicyTest {
         CredentialPolicy policy = policy(Map.of("Address", VAULT));
         policy.check(config(VAULT, login), null);
         policy.check(config(OTHER, login), config(OTHER, login));
-        policy(Map.of()).check(config(OTHER, login), null);
+        assertThatThrownBy(() -> policy(Map.of()).check(config(OTHER, login), null))
+                .hasMessageContaining(BAD_RECIPIENT);
 
         Map<String, Object> ownKey = auth("aws", Map.of("access_key", "a", "secret_key", "s", "role_arn", "r"));
         policy.check(config(OTHER, ownKey), null);
@@ -121,7 +127,7 @@ class CredentialPolicyTest {
     @Test
     void callerCannotRedirectAwsCredentials(@TempDir Path allowed) throws IOException {
         String token = Files.createFile(allowed.resolve("token")).toString();
-        CredentialPolicy open = policy(Map.of(), allowed.toString());
+        CredentialPolicy open = policy(Map.of("Address", VAULT), allowed.toString());
         open.check(config(VAULT, auth("aws", Map.of("web_identity_token_file", token, "role_arn", "r"))), null);
         open.check(config(VAULT, auth("aws", Map.of("filename", token, "profile", "p"))), null);
 
@@ -143,7 +149,7 @@ class CredentialPolicyTest {
             assertThatThrownBy(() -> open.check(config, config(VAULT, auth("aws", withKey))))
                     .hasMessageContaining("may not be chosen through the API");
             assertThatThrownBy(() -> open.check(config(OTHER, auth("aws", params)), config))
-                    .hasMessageContaining("may not be chosen through the API");
+                    .hasMessageContaining(BAD_RECIPIENT);
         }
     }
 

@@ -118,8 +118,24 @@ class VaultProviderTest {
         await().untilAsserted(() ->
                 assertThat(vault("GET", "signing/keys?list=true", "")).containsOnlyOnce("is_default"));
         assertRotates("consul", Map.of());
-        await().until(() -> !vault("GET", "sys/mounts", "").contains("\"signing/\""));
+        await().until(() -> !send("GET", "signing/keys?list=true", "").body().contains("key_name"));
         assertThat(vault("GET", "sys/mounts", "")).contains("\"root-a/\"", "\"root-b/\"");
+    }
+
+    @Test
+    void leavesOtherIssuersInASharedPath() throws Exception {
+        configure("vault", settings("root-s", "shared", Map.of("Token", ROOT_TOKEN)));
+        vault(
+                "PUT",
+                "shared/root/generate/internal",
+                "{\"common_name\": \"x\", \"issuer_name\": \"foreign\", \"key_type\": \"ec\"}");
+
+        assertRotates("consul", Map.of());
+
+        await().untilAsserted(() -> assertThat(
+                        send("GET", "shared/issuers?list=true", "").body())
+                .containsOnlyOnce("issuer_name")
+                .contains("foreign"));
     }
 
     @Test
@@ -266,13 +282,18 @@ class VaultProviderTest {
     }
 
     private String vault(String method, String path, String body) throws IOException, InterruptedException {
-        HttpResponse<String> response = http.send(
+        HttpResponse<String> response = send(method, path, body);
+        assertThat(response.statusCode()).as(response.body()).isBetween(200, 204);
+        return response.body();
+    }
+
+    private HttpResponse<String> send(String method, String path, String body)
+            throws IOException, InterruptedException {
+        return http.send(
                 HttpRequest.newBuilder(URI.create(address + "/v1/" + path))
                         .header("X-Vault-Token", ROOT_TOKEN)
                         .method(method, HttpRequest.BodyPublishers.ofString(body))
                         .build(),
                 HttpResponse.BodyHandlers.ofString());
-        assertThat(response.statusCode()).as(response.body()).isBetween(200, 204);
-        return response.body();
     }
 }
