@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The directory of a journal on disk. */
@@ -22,6 +23,10 @@ class JournalDirectory {
      * flushes up to three write buffers.
      */
     static final long LAST_RESERVE = 80 << 20;
+
+    /** The names that RocksDB uses. A mount point or the target of a link may hold other files too. */
+    private static final Pattern OWN_FILES = Pattern.compile(
+            "CURRENT|IDENTITY|LOCK|LOG(\\.old\\.\\d+)?|(MANIFEST|OPTIONS)-\\d+(\\.dbtmp)?|\\d{6,}\\.(sst|log|blob|dbtmp)(\\.trash)?");
 
     private final Path path;
 
@@ -48,8 +53,12 @@ class JournalDirectory {
 
     /** Returns whether the disk is about to fill up, and deleting the journal would make a difference. */
     final boolean isInTheWay() {
-        File[] files = freeBytes() < LAST_RESERVE ? path.toFile().listFiles() : null;
+        File[] files = freeBytes() < LAST_RESERVE ? path.toFile().listFiles(file -> isOwn(file.toPath())) : null;
         return files != null && Stream.of(files).mapToLong(File::length).sum() > JournalWriter.MIN_BYTES;
+    }
+
+    private static boolean isOwn(Path file) {
+        return OWN_FILES.matcher(String.valueOf(file.getFileName())).matches() && Files.isRegularFile(file);
     }
 
     /**
@@ -65,7 +74,7 @@ class JournalDirectory {
                 // Without this file, a partly deleted database is never opened.
                 Files.deleteIfExists(path.resolve("CURRENT"));
                 try (Stream<Path> files = Files.list(path)) {
-                    for (Path file : files.filter(Files::isRegularFile).toList()) {
+                    for (Path file : files.filter(JournalDirectory::isOwn).toList()) {
                         Files.deleteIfExists(file);
                     }
                 }

@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * file. Owned by the restoring thread.
  */
 final class IncomingSnapshot implements AutoCloseable {
+    /** Matches the files that this class creates, but not a backup that an operator has put beside them. */
+    static final String FILES = "restore[0-9]*.snap";
 
     private static final String RAFT_ERROR = "Raft error when restoring snapshot: ";
     private static final long CURRENT_VERSION = 1;

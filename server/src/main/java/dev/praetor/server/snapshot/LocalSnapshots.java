@@ -86,7 +86,7 @@ public final class LocalSnapshots implements SnapshotService {
         if (directory == null || !Files.isDirectory(directory)) {
             return;
         }
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, IncomingSnapshot.FILES)) {
             for (Path file : files) {
                 Files.delete(file);
             }

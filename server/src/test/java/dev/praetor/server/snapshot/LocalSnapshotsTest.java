@@ -338,8 +338,10 @@ class LocalSnapshotsTest {
     void leftoversOfAnEarlierProcessAreDeleted() throws IOException {
         Files.createDirectories(directory.resolve("restore"));
         Files.writeString(directory.resolve("restore").resolve("restore1.snap"), "x");
+        Path backup = Files.writeString(directory.resolve("restore").resolve("backup.snap"), "x");
         service(1, 1);
-        assertThat(temporaryFiles()).isZero();
+        assertThat(temporaryFiles()).isOne();
+        assertThat(backup).exists();
     }
 
     private void restore(byte[] archive) throws Exception {

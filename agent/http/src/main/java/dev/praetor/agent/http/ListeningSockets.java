@@ -71,7 +71,7 @@ public final class ListeningSockets {
     }
 
     /**
-     * Listens on a Unix socket, replacing any existing file.
+     * Listens on a Unix socket, replacing a stale one.
      *
      * @throws IOException with Go's message if the socket cannot be created or its ownership cannot be set
      */

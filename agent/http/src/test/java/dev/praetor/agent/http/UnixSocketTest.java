@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
+import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -47,9 +48,28 @@ final class UnixSocketTest {
     @Test
     void replacesAStaleSocketFile() throws IOException {
         Path socket = directory.resolve("http.sock");
-        Files.writeString(socket, "left behind");
+        ServerSocketChannel.open(StandardProtocolFamily.UNIX)
+                .bind(UnixDomainSocketAddress.of(socket))
+                .close();
         server.bind(socket, UnixSocketFile.DEFAULT);
         assertThat(call(socket, "GET")).startsWith("HTTP/1.1 200").endsWith("GET a ");
+    }
+
+    @Test
+    void keepsAFileThatIsNotASocket() throws IOException {
+        Path file = Files.writeString(directory.resolve("agent.hcl"), "precious");
+        assertThatThrownBy(() -> server.bind(file, UnixSocketFile.DEFAULT)).hasMessageContaining("is not a socket");
+        assertThat(file).hasContent("precious");
+    }
+
+    @Test
+    void keepsTheSocketOfAnotherProcess() throws IOException {
+        Path socket = directory.resolve("docker.sock");
+        try (ServerSocketChannel other = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
+            other.bind(UnixDomainSocketAddress.of(socket));
+            assertThatThrownBy(() -> server.bind(socket, UnixSocketFile.DEFAULT))
+                    .hasMessageContaining("address already in use");
+        }
     }
 
     @Test
@@ -66,9 +86,9 @@ final class UnixSocketTest {
         assertThatThrownBy(() -> server.bind(socket, new UnixSocketFile("nosuchuser", "", "")))
                 .hasMessage(
                         "Failed setting up socket: failed to look up user nosuchuser: user: unknown user nosuchuser");
-        assertThatThrownBy(() -> server.bind(socket, new UnixSocketFile("", "staff!", "")))
+        assertThatThrownBy(() -> server.bind(directory.resolve("group.sock"), new UnixSocketFile("", "staff!", "")))
                 .hasMessage("Failed setting up socket: invalid group specified: staff!");
-        assertThatThrownBy(() -> server.bind(socket, new UnixSocketFile("", "", "9x")))
+        assertThatThrownBy(() -> server.bind(directory.resolve("mode.sock"), new UnixSocketFile("", "", "9x")))
                 .hasMessage("Failed setting up socket: invalid mode specified: 9x");
     }
 

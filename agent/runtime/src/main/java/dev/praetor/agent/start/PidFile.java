@@ -27,12 +27,16 @@ public final class PidFile {
         return new PidFile(path);
     }
 
+    /** Removes the file, unless another agent has written its own ID to it since. */
     public void remove() {
         if (path.isEmpty()) {
             return;
         }
         try {
-            Files.deleteIfExists(Path.of(path));
+            if (Files.readString(Path.of(path))
+                    .equals(Long.toString(ProcessHandle.current().pid()))) {
+                Files.delete(Path.of(path));
+            }
         } catch (IOException e) {
             // The next start overwrites a leftover PID file.
         }
