@@ -134,6 +134,22 @@ test('a folder is rolled back only as previewed', async ({ page, agent, watch })
     expect(await rawValue(agent, 'undo/kept')).toBe('good');
 });
 
+test('the preview of a rollback marks the keys that it skips', async ({ page, agent }) => {
+    await agent.put('/v1/kv/skip/lease?ttl=1h', 'old');
+    await agent.put('/v1/kv/skip/price', 'good');
+    await agent.put('/v1/kv/skip/price', 'bad');
+    await agent.put('/v1/kv/skip/lease?ttl=1h', 'new');
+    await page.goto(`${agent.url}/ui/dc1/kv/skip/`);
+    await page.getByRole('link', { name: 'History' }).click();
+    const change = await openDiff(records(page).filter({ hasText: 'skip/price updated' }));
+    await change.getByRole('button', { name: 'Roll back folder' }).click();
+
+    await expect(page.getByRole('dialog')).toContainText('skip/lease will be skipped');
+    await page.getByRole('button', { name: 'Roll back 1 key' }).click();
+    await expect(page.getByText('Rolled back 1 key.')).toBeVisible();
+    expect(await rawValue(agent, 'skip/lease')).toBe('new');
+});
+
 test('a deleted key is restored from its history, and erased values stay gone', async ({ page, agent, watch }) => {
     watch.expect(GONE);
     await agent.put('/v1/kv/gone/a?flags=18446744073709551615', '<img src=x onerror=alert(1)>');

@@ -35,12 +35,20 @@ export interface HistoryRecord {
     /** A version is also null if it was erased, or predates the token's permissions. */
     readonly Before: Version | null;
     readonly After: Version | null;
+    /** Whether `Before` was a key with a TTL. */
+    readonly HadTTL?: boolean;
     /** In a collapsed list: how many earlier records of its series are omitted, and the time of the oldest. */
     readonly Repeats?: number;
     readonly RepeatsSince?: string;
 }
 
 export const isOfSync = ({ Kind, Author }: HistoryRecord) => Kind === 'key' && Author.Cause === 'sync';
+
+/** Whether a rollback skips a diff's key, because it would make a temporary value permanent. */
+export function isTemporary({ Kind, Op, Author, Before, HadTTL }: HistoryRecord): boolean {
+    const hasEnded = Author.Cause === 'ttl' || (Author.Cause === 'session' && Boolean(Before?.Session));
+    return Kind === 'key' && (HadTTL === true || (Op === 'delete' && hasEnded));
+}
 
 /** Selects objects. */
 export interface Selection {
@@ -60,9 +68,13 @@ export interface HistoryPage {
     readonly next: string | undefined;
     /** Changes when the token's permissions do. */
     readonly permissions: string;
+    /** For a diff, the selected key prefixes that history does not record. */
+    readonly excluded?: readonly string[];
 }
 
 export const HISTORY = '/v1/praetor/history';
+
+const decodePrefix = (encoded: string) => new URLSearchParams(`p=${encoded}`).get('p') ?? '';
 
 export async function readHistory(path: string, signal: AbortSignal): Promise<HistoryPage> {
     const response = await request(path, { signal });
@@ -70,6 +82,7 @@ export async function readHistory(path: string, signal: AbortSignal): Promise<Hi
         records: parseJson(await response.text()) as readonly HistoryRecord[],
         index: Number(response.headers.get('X-Consul-Index')),
         permissions: response.headers.get('X-Praetor-Permissions') ?? '',
+        excluded: response.headers.get('X-Praetor-Excluded')?.split(',').map(decodePrefix) ?? [],
         next: response.headers.get('X-Praetor-Next') ?? undefined,
     };
 }

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { ApiError, withQuery } from '../../api/client';
-import { HISTORY, type HistoryRecord, rollBack } from '../../api/history';
+import { HISTORY, type HistoryRecord, isTemporary, rollBack } from '../../api/history';
 import { useHistory } from '../../api/useHistory';
 import { Dialog } from '../../part/dialogs';
 import { FormError } from '../../part/FormError';
@@ -56,15 +56,24 @@ function Preview({
         onClose();
     };
     const isConflict = submission.error instanceof ApiError && submission.error.status === 409;
-    const count = preview?.records.length ?? 0;
+    const listed = preview?.records.length ?? 0;
+    const count = preview?.records.filter((each) => !isTemporary(each)).length ?? 0;
     return (
         <>
             {preview === undefined && !error && <Loading />}
-            {preview && count === 0 && <p>There is nothing to roll back: the content is the same as it was then.</p>}
-            {preview && count > 0 && (
+            {preview && listed === 0 && (
+                <p>There is nothing to roll back: the recorded content is the same as it was then.</p>
+            )}
+            {preview?.excluded?.map((prefix) => (
+                <p key={prefix}>
+                    <Visible text={prefix} /> will be skipped: it is excluded from history, so only a snapshot can
+                    restore it.
+                </p>
+            ))}
+            {preview && listed > 0 && (
                 <div class="compared card">
                     {preview.records.map((each) => (
-                        <Undo key={keyOf(each)} record={each} isInitiallyOpen={count <= 3} />
+                        <Undo key={keyOf(each)} record={each} isInitiallyOpen={listed <= 3 && !isTemporary(each)} />
                     ))}
                     {preview.next !== undefined && loadOlder && (
                         <p>
@@ -102,13 +111,15 @@ function Preview({
 }
 
 const EFFECTS = { create: 'will be deleted', update: 'will be reverted', delete: 'will be recreated' } as const;
+const SKIPPED = 'will be skipped: its old value had a TTL, or its session has ended';
 
 function Undo({ record, isInitiallyOpen }: { record: HistoryRecord; isInitiallyOpen: boolean }): JSX.Element {
     const [isOpen, setOpen] = useState(isInitiallyOpen);
     return (
         <details open={isOpen} onToggle={(event) => setOpen(event.currentTarget.open)}>
             <summary>
-                <Visible text={record.Name} /> <span class="soft">{EFFECTS[record.Op]}</span>
+                <Visible text={record.Name} />{' '}
+                <span class="soft">{isTemporary(record) ? SKIPPED : EFFECTS[record.Op]}</span>
             </summary>
             {isOpen && <RecordDiff record={record} isReversed />}
         </details>

@@ -78,7 +78,7 @@ final class CommandNames {
         {"exec", "Runs a command on remote nodes"},
         {"force-leave", "Marks a failed member as left"},
         {"history", "Lists who changed what, and when"},
-        {"history erase", "Erases the past values of keys"},
+        {"history erase", "Erases past values from the history"},
         {"info", "Shows the agent's runtime statistics"},
         {"init", "Sets up the first server of a secure cluster"},
         {"intention", "Manages intentions, which authorize connections between services"},

@@ -52,7 +52,9 @@ import dev.praetor.model.heartbeat.AgentDetails;
 import dev.praetor.model.heartbeat.HeartbeatAgent;
 import dev.praetor.model.heartbeat.HeartbeatAgentsUpdate;
 import dev.praetor.model.history.Author;
+import dev.praetor.model.history.EraseRequest;
 import dev.praetor.model.history.EraseRequestCodec;
+import dev.praetor.model.history.NameFilter;
 import dev.praetor.model.join.CaRotationCodec;
 import dev.praetor.model.join.CaRotationCommand;
 import dev.praetor.model.join.EnrolledNode;
@@ -319,6 +321,9 @@ public final class Commands {
                 new Command(KeyTtlCommands.EXPIRE_KEYS, new ExpireKeys(List.of(Bytes.of("a")), 1_000)),
                 new Command(HistoryStateModule.ERASE_HISTORY, EraseRequestCodec.ZERO)
                         .stamped(new Stamp(1_000, new Author("request", "accessor", "ci", "10.0.0.7", "c1"), 2, "s1")),
+                new Command(
+                        HistoryStateModule.ERASE_OBJECT_HISTORY,
+                        new EraseRequest("", "config", NameFilter.ALL, new WriteRequest(""))),
                 new Command(MessageType.ACL_BOOTSTRAP, new ACLTokenBootstrapRequest(token, 7)),
                 new Command(
                         MessageType.ACL_TOKEN_SET,

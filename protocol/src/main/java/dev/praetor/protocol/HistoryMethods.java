@@ -80,6 +80,15 @@ public final class HistoryMethods {
             EraseRequestCodec.INSTANCE,
             Codecs.UINT64);
 
+    /** Like {@link #ERASE}, for the other kinds. An earlier release would ignore the kind, and erase keys. */
+    public static final Method<EraseRequest, Long> ERASE_OBJECTS = new Method<>(
+            "Praetor.EraseObjectHistory",
+            PermissionRules.of(require(OPERATOR, WRITE)),
+            RateClass.WRITE,
+            Routing.write(),
+            EraseRequestCodec.INSTANCE,
+            Codecs.UINT64);
+
     /**
      * Returns unfiltered records to another server. It takes no token: the receiver calls {@link #CONFIRM_COPY} on the
      * Raft peer that the request names, and responds only if that peer sent the request.

@@ -40,7 +40,7 @@ public enum HistoryKind {
         return ordinal();
     }
 
-    static HistoryKind ofCode(int code) {
+    public static HistoryKind ofCode(int code) {
         if (code < 0 || code >= ALL.size()) {
             throw new MsgpackException("unknown history kind " + code);
         }
@@ -50,6 +50,11 @@ public enum HistoryKind {
     /** Returns the kind with this name, or null. */
     public static @Nullable HistoryKind parse(String text) {
         return ALL.stream().filter(kind -> kind.text.equals(text)).findFirst().orElse(null);
+    }
+
+    /** Whether a version has values that users choose, and that can therefore be hidden and erased. */
+    public boolean mayHoldSecrets() {
+        return this == KEY || this == CONFIG || isCatalog();
     }
 
     /** Whether the objects belong to a node. */

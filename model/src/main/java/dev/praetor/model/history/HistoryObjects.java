@@ -3,6 +3,7 @@ package dev.praetor.model.history;
 import static dev.praetor.base.Lists.orEmpty;
 
 import dev.praetor.base.Bytes;
+import dev.praetor.base.Lists;
 import dev.praetor.model.acl.ACLAuthMethod;
 import dev.praetor.model.acl.ACLAuthMethodBuilder;
 import dev.praetor.model.acl.ACLAuthMethodCodec;
@@ -15,9 +16,12 @@ import dev.praetor.model.acl.ACLRoleCodec;
 import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.acl.ACLTokenBuilder;
 import dev.praetor.model.acl.ACLTokenCodec;
+import dev.praetor.model.catalog.ConnectProxyConfigBuilder;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.HealthCheckBuilder;
 import dev.praetor.model.catalog.HealthCheckCodec;
+import dev.praetor.model.catalog.HealthCheckDefinitionCodec;
+import dev.praetor.model.catalog.Node;
 import dev.praetor.model.catalog.NodeBuilder;
 import dev.praetor.model.catalog.NodeCodec;
 import dev.praetor.model.catalog.NodeService;
@@ -33,20 +37,49 @@ import dev.praetor.model.wire.Codec;
 import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.model.wire.MsgpackReader;
 import dev.praetor.model.wire.MsgpackWriter;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Encodes the versions of an object in a {@link HistoryRecord}. Secrets of ACL objects are never encoded. */
 public final class HistoryObjects {
 
-    /** What the API shows in place of a token's secret. */
+    /** What the API shows in place of a secret. */
     private static final String HIDDEN = "<hidden>";
 
     private static final RaftIndex NO_INDEX = new RaftIndex(0, 0);
+    private static final int KEY_FIELDS = 6;
 
     private HistoryObjects() {}
 
     /** Keys change most often, so they are encoded without field names and without the key, which the record has. */
     public static Bytes encode(DirEntry entry) {
+        return Bytes.wrap(write(entry).toByteArray());
+    }
+
+    /** Encodes a replaced version that had a TTL. Earlier releases ignore the mark at its end. */
+    public static Bytes encodeWithTtl(DirEntry entry) {
+        MsgpackWriter out = write(entry);
+        out.bool(true);
+        return Bytes.wrap(out.toByteArray());
+    }
+
+    /** Returns whether a record replaced or deleted a version of a key that had a TTL. */
+    public static boolean hadTtl(HistoryRecord record) {
+        Bytes before = record.before();
+        if (record.kind() != HistoryKind.KEY || before == null) {
+            return false;
+        }
+        MsgpackReader in = new MsgpackReader(before.array());
+        for (int field = 0; field < KEY_FIELDS; field++) {
+            in.skip();
+        }
+        return in.position() < before.length();
+    }
+
+    private static MsgpackWriter write(DirEntry entry) {
         Bytes value = entry.value();
         MsgpackWriter out = new MsgpackWriter(48 + entry.session().length() + (value == null ? 0 : value.length()));
         out.uint64(entry.lockIndex());
@@ -55,7 +88,7 @@ public final class HistoryObjects {
         out.string(entry.session());
         out.uint64(entry.raftIndex().createIndex());
         out.uint64(entry.raftIndex().modifyIndex());
-        return Bytes.wrap(out.toByteArray());
+        return out;
     }
 
     public static Bytes encode(ACLToken token) {
@@ -133,6 +166,49 @@ public final class HistoryObjects {
     /** Returns a check without its output and indexes. */
     public static HealthCheck content(HealthCheck check) {
         return HealthCheckBuilder.from(check).output("").raftIndex(NO_INDEX).build();
+    }
+
+    /** Returns a catalog object without its free-form fields, and null for any other. */
+    public static @Nullable Bytes outline(HistoryKind kind, @Nullable Bytes version) {
+        if (version == null) {
+            return null;
+        }
+        return switch (kind) {
+            case NODE -> {
+                Node node = decode(version, NodeCodec.INSTANCE);
+                yield encode(NodeBuilder.from(node).meta(hidden(node.meta())).build(), NodeCodec.INSTANCE);
+            }
+            case SERVICE -> {
+                NodeService service = decode(version, NodeServiceCodec.INSTANCE);
+                NodeService outline = NodeServiceBuilder.from(service)
+                        .tags(hidden(service.tags()))
+                        .meta(hidden(service.meta()))
+                        .proxy(new ConnectProxyConfigBuilder()
+                                .destinationServiceName(service.proxy().destinationServiceName())
+                                .build())
+                        .build();
+                yield encode(outline, NodeServiceCodec.INSTANCE);
+            }
+            case CHECK -> {
+                HealthCheck check = decode(version, HealthCheckCodec.INSTANCE);
+                HealthCheck outline = HealthCheckBuilder.from(check)
+                        .notes(check.notes().isEmpty() ? "" : HIDDEN)
+                        .output(check.output().isEmpty() ? "" : HIDDEN)
+                        .serviceTags(hidden(check.serviceTags()))
+                        .definition(HealthCheckDefinitionCodec.ZERO)
+                        .build();
+                yield encode(outline, HealthCheckCodec.INSTANCE);
+            }
+            default -> null;
+        };
+    }
+
+    private static List<String> hidden(@Nullable List<String> tags) {
+        return Collections.nCopies(Lists.orEmpty(tags).size(), HIDDEN);
+    }
+
+    private static @Nullable Map<String, String> hidden(@Nullable Map<String, String> meta) {
+        return meta == null ? null : meta.keySet().stream().collect(Collectors.toMap(key -> key, _ -> HIDDEN));
     }
 
     /** Writes one of a record's versions as the object's own endpoint shows it. */

@@ -43,9 +43,9 @@ public record HistoryRecord(
         return kind == HistoryKind.CHECK && op != HistoryOp.UPDATE && HealthCheck.isMaintenance(id);
     }
 
-    /** Returns a copy without the object's versions. */
+    /** Returns a copy without the object's versions. A catalog object keeps its outline, which past reads need. */
     public HistoryRecord erased() {
-        return withVersions(null, null);
+        return withVersions(HistoryObjects.outline(kind, before), HistoryObjects.outline(kind, after));
     }
 
     public HistoryRecord withVersions(@Nullable Bytes newBefore, @Nullable Bytes newAfter) {

@@ -71,6 +71,10 @@ public final class HistoryRecordCodec implements Codec<HistoryRecord> {
         HistoryObjects.writeJson(record, record.before(), out);
         out.key("After");
         HistoryObjects.writeJson(record, record.after(), out);
+        if (HistoryObjects.hadTtl(record)) {
+            out.key("HadTTL");
+            out.bool(true);
+        }
         if (repeats != null) {
             out.key("Repeats");
             out.uint64(repeats.count());

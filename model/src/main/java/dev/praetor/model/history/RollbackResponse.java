@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param index the index of the write, or the current index if nothing had to change
  * @param changed the number of objects that were written or deleted
  * @param excluded the selected prefixes that were skipped, because history does not record them
- * @param expired the first {@link #MAX_EXPIRED} keys that were skipped, because their TTL or session had deleted them
+ * @param expired the first {@link #MAX_EXPIRED} keys that were skipped, because their old value had a TTL, or a session had deleted them
  */
 @GoStruct("RollbackResponse")
 public record RollbackResponse(

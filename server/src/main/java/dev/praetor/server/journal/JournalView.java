@@ -249,8 +249,8 @@ public final class JournalView {
      */
     public void requireIncluded(Bytes key, @Unsigned long index) {
         @Unsigned long oldest = 0;
-        for (Manifest.KeyRule exclusion : manifest.exclusions) {
-            if (exclusion.keys().matches(key)) {
+        for (Manifest.Rule exclusion : manifest.exclusions) {
+            if (exclusion.names().matches(key)) {
                 oldest = Math.max(oldest, Math.min(exclusion.through(), index()));
             }
         }
@@ -298,7 +298,7 @@ public final class JournalView {
     public List<Bytes> excludedAfter(@Unsigned long index) {
         return manifest.exclusions.stream()
                 .filter(exclusion -> exclusion.through() > index)
-                .map(exclusion -> exclusion.keys().name())
+                .map(exclusion -> exclusion.names().name())
                 .toList();
     }
 

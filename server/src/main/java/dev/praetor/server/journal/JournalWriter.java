@@ -120,7 +120,10 @@ final class JournalWriter {
             add(event(index, millis, HistoryKind.LEADER, stamp.leader(), "", Author.CLUSTER));
         }
         if (command.request() instanceof EraseRequest erase) {
-            manifest.erasures.add(new Manifest.KeyRule(erase.names(), index));
+            HistoryKind kind = erase.erasedKind();
+            if (kind != null) {
+                manifest.erasures.add(new Manifest.Rule(kind, erase.names(), index));
+            }
         }
         manifest.head = index;
         manifest.millis = millis;
@@ -374,7 +377,7 @@ final class JournalWriter {
         List<HistoryRecord> newestFirst = page.records() == null ? List.of() : page.records();
         for (String prefix : page.excluded() == null ? List.<String>of() : page.excluded()) {
             if (!manifest.isExcluded(Bytes.of(prefix), log.floor)) {
-                manifest.exclusions.add(new Manifest.KeyRule(new NameFilter(Bytes.of(prefix), true), log.floor));
+                manifest.exclusions.add(new Manifest.Rule(new NameFilter(Bytes.of(prefix), true), log.floor));
             }
         }
         // This journal has its own records above the floor, whatever the peer has evicted.

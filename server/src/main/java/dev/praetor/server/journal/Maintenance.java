@@ -3,7 +3,6 @@ package dev.praetor.server.journal;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.time.ExpiryClock;
 import dev.praetor.model.history.HistoryException;
-import dev.praetor.model.history.HistoryKind;
 import dev.praetor.model.history.HistoryRecord;
 import dev.praetor.model.history.NameFilter;
 import dev.praetor.protocol.settings.HistorySettings;
@@ -67,7 +66,7 @@ final class Maintenance {
                 store.verify();
             }
             expire();
-            List<Manifest.KeyRule> erasures = erase(store);
+            List<Manifest.Rule> erasures = erase(store);
             purge(store, !erasures.isEmpty());
             forget(store, erasures);
             return unfinished;
@@ -153,7 +152,7 @@ final class Maintenance {
 
     /** Removes completed erasures from the manifest, unless a new store has salvaged the values meanwhile. */
     @SuppressWarnings("ReferenceEquality") // stores have identity
-    private void forget(SegmentStore store, List<Manifest.KeyRule> erasures) {
+    private void forget(SegmentStore store, List<Manifest.Rule> erasures) {
         journal.update(writer -> {
             if (writer.store == store && writer.manifest.erasures.removeAll(erasures)) {
                 store.save(writer.manifest);
@@ -165,10 +164,10 @@ final class Maintenance {
      * Readers already hide erased values. This removes them from the store, including from expired records, and returns
      * the erasures.
      */
-    private List<Manifest.KeyRule> erase(SegmentStore store) {
+    private List<Manifest.Rule> erase(SegmentStore store) {
         Manifest manifest = journal.view().manifest();
-        for (Manifest.KeyRule erasure : manifest.erasures) {
-            for (Segment segment : manifest.section(Section.KEYS).segments) {
+        for (Manifest.Rule erasure : manifest.erasures) {
+            for (Segment segment : manifest.section(Section.of(erasure.kind())).segments) {
                 if (segment.firstIndex() <= erasure.through() && erase(store, segment, erasure)) {
                     evictor.forget(segment);
                     store.purge(segment.id(), segment.id());
@@ -180,8 +179,8 @@ final class Maintenance {
 
     /** Returns whether the segment has any record that the erasure covers. */
     @SuppressWarnings("ReferenceEquality") // stores have identity
-    private boolean erase(SegmentStore store, Segment segment, Manifest.KeyRule erasure) {
-        List<Term> terms = List.of(Term.name(HistoryKind.KEY, erasure.keys()));
+    private boolean erase(SegmentStore store, Segment segment, Manifest.Rule erasure) {
+        List<Term> terms = List.of(Term.name(erasure.kind(), erasure.names()));
         Range remaining = Range.of(0, erasure.through(), false);
         boolean found = false;
         while (true) {
@@ -198,7 +197,7 @@ final class Maintenance {
             found = true;
             journal.update(writer -> {
                 if (writer.store == store
-                        && writer.manifest.section(Section.KEYS).segments.stream()
+                        && writer.manifest.section(Section.of(erasure.kind())).segments.stream()
                                 .anyMatch(each -> each.id() == segment.id())) {
                     store.replace(segment.id(), batch);
                 }

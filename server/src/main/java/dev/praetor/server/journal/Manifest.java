@@ -18,11 +18,15 @@ final class Manifest {
 
     private static final int FORMAT = 2;
 
-    /** The keys that a rule applies to, in the records up to an index. */
-    record KeyRule(NameFilter keys, @Unsigned long through) {
+    /** The objects that a rule applies to, in the records up to an index. */
+    record Rule(
+            HistoryKind kind, NameFilter names, @Unsigned long through) {
+        Rule(NameFilter keys, @Unsigned long through) {
+            this(HistoryKind.KEY, keys, through);
+        }
 
         boolean covers(HistoryRecord record) {
-            return record.kind() == HistoryKind.KEY && record.index() <= through && keys.matches(record.name());
+            return record.kind() == kind && record.index() <= through && names.matches(record.name());
         }
     }
 
@@ -32,13 +36,13 @@ final class Manifest {
     private final List<SectionLog> sections = new ArrayList<>();
 
     /** Erasures that the store does not reflect yet. Readers apply them. */
-    final List<KeyRule> erasures = new ArrayList<>();
+    final List<Rule> erasures = new ArrayList<>();
 
     /**
      * The key prefixes that were not recorded, each up to the index at which its exclusion ended. That index is
      * {@link Long#MAX_VALUE} for a prefix that is still excluded.
      */
-    final List<KeyRule> exclusions = new ArrayList<>();
+    final List<Rule> exclusions = new ArrayList<>();
 
     /** The index of the last command that the journal has seen. */
     @Unsigned
@@ -89,7 +93,7 @@ final class Manifest {
 
     /** Returns a record without the values that were erased. */
     HistoryRecord masked(HistoryRecord record) {
-        for (KeyRule erasure : erasures) {
+        for (Rule erasure : erasures) {
             if (erasure.covers(record)) {
                 return record.erased();
             }
@@ -108,21 +112,21 @@ final class Manifest {
         boolean erasing = false;
         for (String prefix : prefixes) {
             if (!section(Section.KEYS).segments.isEmpty() && !isExcluded(Bytes.of(prefix), head)) {
-                erasures.add(new KeyRule(new NameFilter(Bytes.of(prefix), true), head));
+                erasures.add(new Rule(new NameFilter(Bytes.of(prefix), true), head));
                 erasing = true;
             }
         }
-        exclusions.replaceAll(rule -> new KeyRule(rule.keys(), Math.min(rule.through(), head)));
+        exclusions.replaceAll(rule -> new Rule(rule.names(), Math.min(rule.through(), head)));
         exclusions.removeIf(rule ->
-                rule.through() <= floor || prefixes.contains(rule.keys().name().utf8()));
-        prefixes.forEach(prefix -> exclusions.add(new KeyRule(new NameFilter(Bytes.of(prefix), true), Long.MAX_VALUE)));
+                rule.through() <= floor || prefixes.contains(rule.names().name().utf8()));
+        prefixes.forEach(prefix -> exclusions.add(new Rule(new NameFilter(Bytes.of(prefix), true), Long.MAX_VALUE)));
         return erasing;
     }
 
     /** Whether the changes of a key at an index are not recorded. */
     boolean isExcluded(Bytes key, @Unsigned long index) {
-        for (KeyRule exclusion : exclusions) {
-            if (index <= exclusion.through() && exclusion.keys().matches(key)) {
+        for (Rule exclusion : exclusions) {
+            if (index <= exclusion.through() && exclusion.names().matches(key)) {
                 return true;
             }
         }
@@ -185,8 +189,13 @@ final class Manifest {
         // Releases before 0.4.0 did not write the rest.
         out.int64(millis);
         steps.write(out);
-        if (section(Section.KEYS).evictions.newest() != null) {
+        // Only a cluster that can no longer be downgraded erases anything but keys.
+        boolean hasKinds = erasures.stream().anyMatch(rule -> rule.kind() != HistoryKind.KEY);
+        if (hasKinds || section(Section.KEYS).evictions.newest() != null) {
             section(Section.KEYS).writeEvictions(out);
+        }
+        if (hasKinds) {
+            erasures.forEach(rule -> out.int32(rule.kind().code()));
         }
         return out.toByteArray();
     }
@@ -217,21 +226,25 @@ final class Manifest {
             keys.evictions = Evictions.read(in);
             manifest.sections.set(Section.KEYS.number(), keys);
         }
+        if (in.position() < encoded.length) {
+            manifest.erasures.replaceAll(
+                    rule -> new Rule(HistoryKind.ofCode(in.int32()), rule.names(), rule.through()));
+        }
         return manifest;
     }
 
-    private static void write(List<KeyRule> rules, MsgpackWriter out) {
+    private static void write(List<Rule> rules, MsgpackWriter out) {
         out.int32(rules.size());
-        for (KeyRule rule : rules) {
-            out.rawString(rule.keys().name());
-            out.bool(rule.keys().prefix());
+        for (Rule rule : rules) {
+            out.rawString(rule.names().name());
+            out.bool(rule.names().prefix());
             out.uint64(rule.through());
         }
     }
 
-    private static void read(MsgpackReader in, List<KeyRule> rules) {
+    private static void read(MsgpackReader in, List<Rule> rules) {
         for (int remaining = in.int32(); remaining > 0; remaining--) {
-            rules.add(new KeyRule(new NameFilter(in.rawString(), in.bool()), in.uint64()));
+            rules.add(new Rule(new NameFilter(in.rawString(), in.bool()), in.uint64()));
         }
     }
 }

@@ -96,6 +96,7 @@ public final class PastStates {
                 continue;
             }
             Map<Bytes, HistoryRecord> found = view.firstChanges(selection, index, _ -> true, record -> record, budget);
+            requireValues(view, selection, found.values(), authorizer);
             changes.putAll(found);
             if (selection.kinds().contains(HistoryKind.SERVICE)
                     && !selection.names().prefix()) {
@@ -137,18 +138,20 @@ public final class PastStates {
     }
 
     /**
-     * Checks that no readable key's earlier value was erased.
+     * Checks that no earlier version of a config entry or a readable key was erased.
      *
-     * @param firstChanges records of the selected keys
+     * @param firstChanges records of the selected objects
      * @throws HistoryException 410 otherwise, with the first index at which all their values are known
      */
     public static void requireValues(
-            JournalView view, Selection keys, Collection<HistoryRecord> firstChanges, Authorizer authorizer) {
+            JournalView view, Selection selection, Collection<HistoryRecord> firstChanges, Authorizer authorizer) {
         Predicate<HistoryRecord> erased = record -> record.isBeforeErased()
-                && authorizer.allows(Resource.KEY, Access.READ, record.name().array());
+                && (record.kind() != HistoryKind.KEY
+                        || authorizer.allows(
+                                Resource.KEY, Access.READ, record.name().array()));
         if (firstChanges.stream().anyMatch(erased)) {
-            List<HistoryRecord> newest =
-                    view.page(keys, Range.of(0, view.index(), true), erased, 1).records();
+            List<HistoryRecord> newest = view.page(selection, Range.of(0, view.index(), true), erased, 1)
+                    .records();
             throw HistoryException.gone(
                     newest.isEmpty() ? view.index() : newest.getFirst().index(), "the value was erased");
         }

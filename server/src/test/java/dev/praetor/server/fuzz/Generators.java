@@ -342,6 +342,15 @@ final class Generators {
                 commandAndCall(
                         HistoryMethods.ERASE,
                         new EraseRequest("dc1", new NameFilter(Bytes.of(name()), random.nextBoolean()), TOKEN));
+            case "ERASE_OBJECT_HISTORY" ->
+                commandAndCall(
+                        HistoryMethods.ERASE_OBJECTS,
+                        new EraseRequest(
+                                "dc1",
+                                List.of("config", "node", "service", "check", "token", "other")
+                                        .get(random.nextInt(6)),
+                                new NameFilter(Bytes.of(name()), random.nextBoolean()),
+                                TOKEN));
             case "CONFIG_BATCH" ->
                 commandAndCall(
                         ConfigMethods.APPLY_BATCH,

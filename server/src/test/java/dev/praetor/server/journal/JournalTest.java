@@ -14,6 +14,9 @@ import dev.praetor.model.acl.ACLTokenBatchDeleteRequest;
 import dev.praetor.model.acl.ACLTokenBatchSetRequest;
 import dev.praetor.model.acl.ACLTokenBuilder;
 import dev.praetor.model.catalog.RegisterRequestBuilder;
+import dev.praetor.model.config.ConfigEntryRequest;
+import dev.praetor.model.config.entry.ServiceConfigEntry;
+import dev.praetor.model.config.entry.ServiceConfigEntryBuilder;
 import dev.praetor.model.history.EraseRequest;
 import dev.praetor.model.history.HistoryException;
 import dev.praetor.model.history.HistoryKind;
@@ -134,6 +137,34 @@ class JournalTest {
             assertThat(fixture.valueAt(0, "app/password")).isNull();
             assertThat(fixture.valueAt(replaced, "app/password")).isEqualTo("second-value");
             assertThat(fixture.view().manifest().erasures).isEmpty();
+        }
+        assertThat(storedValues()).contains("kept-value").doesNotContain("leaked-value");
+    }
+
+    @Test
+    void aPendingErasureKeepsItsKindInTheManifest() {
+        Manifest manifest = new Manifest();
+        manifest.erasures.add(new Manifest.Rule(NameFilter.ALL, 3));
+        manifest.erasures.add(new Manifest.Rule(HistoryKind.CONFIG, NameFilter.ALL, 4));
+
+        assertThat(Manifest.decode(manifest.encode()).erasures).isEqualTo(manifest.erasures);
+    }
+
+    @Test
+    void erasesAConfigEntryFromTheDisk() throws RocksDBException {
+        try (JournalFixture fixture = new JournalFixture(SMALL_SEGMENTS, directory)) {
+            fixture.put("service-defaults/web", "kept-value");
+            ServiceConfigEntry entry = new ServiceConfigEntryBuilder()
+                    .kind("service-defaults")
+                    .name("web")
+                    .meta(Map.of("key", "leaked-value"))
+                    .build();
+            fixture.apply(MessageType.CONFIG_ENTRY, new ConfigEntryRequest("", "upsert", entry, new WriteRequest("")));
+            assertThat(fixture.records()).hasSize(2);
+            fixture.journal().beforeSnapshot();
+            fixture.apply(
+                    HistoryStateModule.ERASE_OBJECT_HISTORY,
+                    new EraseRequest("", "config", NameFilter.ALL, new WriteRequest("")));
         }
         assertThat(storedValues()).contains("kept-value").doesNotContain("leaked-value");
     }

@@ -28,7 +28,16 @@ public final class HistoryStateModule {
             HistoryStateModule::erase,
             "fsm.erase_history");
 
-    public static final StateModule MODULE = new StateModule(List.of(), List.of(ERASE_HISTORY));
+    /** The same for objects other than keys. An earlier release would ignore the kind, and erase keys. */
+    public static final CommandType ERASE_OBJECT_HISTORY = CommandType.of(
+            "ERASE_OBJECT_HISTORY",
+            99,
+            ClusterVersion.V5,
+            EraseRequestCodec.INSTANCE,
+            HistoryStateModule::erase,
+            "fsm.erase_history");
+
+    public static final StateModule MODULE = new StateModule(List.of(), List.of(ERASE_HISTORY, ERASE_OBJECT_HISTORY));
 
     private HistoryStateModule() {}
 

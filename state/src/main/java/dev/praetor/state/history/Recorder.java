@@ -9,6 +9,7 @@ import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.history.Author;
 import dev.praetor.model.history.HistoryKind;
+import dev.praetor.model.history.HistoryObjects;
 import dev.praetor.model.history.HistoryOp;
 import dev.praetor.model.history.HistoryRecord;
 import dev.praetor.model.kv.DirEntry;
@@ -17,14 +18,18 @@ import dev.praetor.state.CommandChanges;
 import dev.praetor.state.catalog.CatalogTables;
 import dev.praetor.state.config.ConfigTables;
 import dev.praetor.state.kv.Candidates;
+import dev.praetor.state.kv.Deadline;
+import dev.praetor.state.kv.Deadlines;
 import dev.praetor.state.kv.KeyTables;
 import dev.praetor.state.session.SessionTables;
 import dev.praetor.state.table.Change;
 import dev.praetor.state.table.Names;
 import dev.praetor.state.table.Table;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -43,6 +48,7 @@ public final class Recorder {
     private final Predicate<Bytes> excludedKeys;
     private final List<Edit> edits = new ArrayList<>(2);
     private @Nullable Set<String> endedSessions;
+    private @Nullable Map<Bytes, Deadline> endedDeadlines;
 
     private Recorder(CommandChanges command, long millis, Author author, Predicate<Bytes> excludedKeys) {
         this.command = command;
@@ -127,6 +133,9 @@ public final class Recorder {
             Bytes before = Edit.encode(edits.get(first).before());
             Bytes after = Edit.encode(edit.after());
             if (!Objects.equals(before, after)) {
+                if (edits.get(first).before() instanceof DirEntry old && hadTtl(old)) {
+                    before = HistoryObjects.encodeWithTtl(old);
+                }
                 HistoryOp op = HistoryOp.of(before != null, after != null);
                 sink.accept(new HistoryRecord(
                         command.index(),
@@ -158,6 +167,17 @@ public final class Recorder {
                 && !before.session().isEmpty()
                 && endedSessions().contains(Names.lower(before.session()));
         return invalidated ? author.withCause(Author.SESSION) : author;
+    }
+
+    private boolean hadTtl(DirEntry replaced) {
+        if (endedDeadlines == null) {
+            endedDeadlines = new HashMap<>();
+            for (Deadline deadline : Deadlines.endedBy(command)) {
+                endedDeadlines.putIfAbsent(deadline.key(), deadline);
+            }
+        }
+        Deadline deadline = endedDeadlines.get(replaced.key());
+        return deadline != null && deadline.appliesTo(replaced);
     }
 
     private Set<String> endedSessions() {

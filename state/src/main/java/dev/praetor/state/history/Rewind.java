@@ -5,7 +5,6 @@ import dev.praetor.model.catalog.HealthCheckCodec;
 import dev.praetor.model.catalog.NodeCodec;
 import dev.praetor.model.catalog.NodeServiceCodec;
 import dev.praetor.model.config.AnyEntryCodec;
-import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.history.Author;
 import dev.praetor.model.history.HistoryKind;
 import dev.praetor.model.history.HistoryObjects;
@@ -22,7 +21,6 @@ import dev.praetor.state.table.Scope;
 import dev.praetor.state.table.Transaction;
 import java.util.Collection;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.LongConsumer;
 
 /** Builds a past state by undoing changes on a private copy of the current one. */
@@ -30,9 +28,8 @@ public final class Rewind {
 
     private Rewind() {}
 
-    /** Returns a record without the parts that undoing it does not need: its author and, usually, the new version. */
+    /** Returns a record without the parts that undoing it does not need: its author and the new version. */
     public static HistoryRecord essentials(HistoryRecord record) {
-        Bytes after = record.kind() == HistoryKind.CONFIG && !record.op().existedBefore() ? record.after() : null;
         return new HistoryRecord(
                 record.index(),
                 record.millis(),
@@ -43,7 +40,7 @@ public final class Rewind {
                 record.op(),
                 Author.UNKNOWN,
                 record.before(),
-                after);
+                null);
     }
 
     /**
@@ -87,9 +84,8 @@ public final class Rewind {
             case SERVICE -> new ServiceStore(transaction).removeRow(record.node(), record.id());
             case CHECK -> transaction.remove(CatalogTables.CHECKS, CatalogTables.checkKey(record.node(), record.id()));
             case CONFIG -> {
-                ConfigEntry entry =
-                        HistoryObjects.decode(Objects.requireNonNull(record.after()), AnyEntryCodec.INSTANCE);
-                transaction.remove(ConfigTables.ENTRIES, ConfigTables.key(Scope.LOCAL, entry.kind(), entry.name()));
+                String[] kindAndName = record.name().utf8().split("/", 2);
+                transaction.remove(ConfigTables.ENTRIES, ConfigTables.key(Scope.LOCAL, kindAndName[0], kindAndName[1]));
             }
             default -> throw cannotRewind(record);
         }

@@ -6,12 +6,14 @@ import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.operator.SystemMetadataEntry;
 import dev.praetor.model.request.RaftIndex;
 import dev.praetor.state.ChangeSet;
+import dev.praetor.state.CommandChanges;
 import dev.praetor.state.feature.UsedFeatures;
 import dev.praetor.state.kept.KeptRecord;
 import dev.praetor.state.kept.KeptTables;
 import dev.praetor.state.system.SystemMetadata;
 import dev.praetor.state.table.StateReader;
 import dev.praetor.state.table.Transaction;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
@@ -55,6 +57,13 @@ public final class Deadlines {
             visit(change.before(), removed);
             visit(change.after(), added);
         });
+    }
+
+    /** Returns the deadlines that a command removed or replaced. */
+    public static List<Deadline> endedBy(CommandChanges command) {
+        List<Deadline> ended = new ArrayList<>();
+        command.forEach(KeptTables.KEPT, change -> visit(change.before(), ended::add));
+        return ended;
     }
 
     private static void visit(@Nullable KeptRecord row, Consumer<Deadline> visitor) {

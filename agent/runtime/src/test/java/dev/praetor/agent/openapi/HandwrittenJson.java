@@ -139,6 +139,7 @@ final class HandwrittenJson {
             HistoryAuthor author,
             @Nullable Map<String, Object> before,
             @Nullable Map<String, Object> after,
+            @Key("HadTTL") @OmitEmpty boolean hadTtl,
             @OmitEmpty int repeats,
             @OmitEmpty String repeatsSince) {}
 

@@ -148,12 +148,13 @@ public record Change(Map<String, @Nullable Object> fields) {
                 || !Fields.number(before, "Flags").equals(Fields.number(after, "Flags"));
     }
 
-    /** Returns the key if its TTL or session has deleted it, and otherwise an empty string. A rollback skips it. */
+    /** Returns the key if its old value had a TTL or its session has deleted it, and otherwise an empty string. A rollback skips it. */
     String expiredKey() {
         String cause = Fields.text(object("Author"), "Cause");
         boolean wasLocked = !Fields.text(object("Before"), "Session").isEmpty();
         boolean ended = cause.equals(Author.TTL.cause()) || (cause.equals(Author.SESSION) && wasLocked);
-        return isKey() && text("Op").equals("delete") && ended ? text("Name") : "";
+        boolean temporary = (ended && text("Op").equals("delete")) || (Fields.flag(fields, "HadTTL") && needsUndo());
+        return isKey() && temporary ? text("Name") : "";
     }
 
     private boolean isErased() {

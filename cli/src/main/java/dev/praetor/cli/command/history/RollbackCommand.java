@@ -143,7 +143,7 @@ public final class RollbackCommand extends JournalCommand {
     }
 
     private void printExpired(String key, Terminal terminal) {
-        printSkipped("skip key " + Change.quote(key) + ": its TTL or session has ended", terminal);
+        printSkipped("skip key " + Change.quote(key) + ": its old value had a TTL, or its session has ended", terminal);
     }
 
     private void printExcluded(String prefix, Terminal terminal) {

@@ -48,10 +48,70 @@ class HistoryCommandsTest {
         await().until(() -> !AGENT.get("/v1/kv/ended/?keys").contains("flag"));
 
         assertThat(run("rollback -prefix=ended/ -yes -to=" + good).out())
-                .containsOnlyOnce("skip key ended/flag: its TTL or session has ended\n")
+                .containsOnlyOnce("skip key ended/flag: its old value had a TTL, or its session has ended\n")
                 .containsOnlyOnce("skip key ended/holder")
                 .contains("applied 1 change");
         assertThat(run("kv get -recurse ended/").out()).isEqualTo("ended/price:25\n");
+    }
+
+    @Test
+    void rollbackMakesNoTemporaryValuePermanent() {
+        put("live/changed?ttl=1h", "old");
+        put("live/deleted?ttl=1h", "old");
+        String good = put("live/permanent", "old");
+        put("live/changed?ttl=1h", "new");
+        run("kv delete live/deleted");
+        put("live/permanent?ttl=1h", "new");
+
+        assertThat(run("rollback -prefix=live/ -to=" + good).out())
+                .contains("skip key live/changed", "skip key live/deleted", "To apply 1 change");
+        assertThat(run("rollback -prefix=live/ -yes -to=" + good).out()).contains("applied 1 change");
+        assertThat(run("kv get -recurse live/").out()).isEqualTo("live/changed:new\nlive/permanent:old\n");
+    }
+
+    @Test
+    void erasesThePastVersionsOfAConfigEntry() {
+        String entry = "{\"Kind\": \"service-defaults\", \"Name\": \"leaky\", \"Meta\": {\"key\": \"%s\"}}";
+        String absent = put("service-defaults/leaky", "a key with the same name");
+        AGENT.put("/v1/config", entry.formatted("hunter2"));
+        String leaked = put("service-defaults/leaky", "changed");
+        AGENT.put("/v1/config", entry.formatted("clean"));
+
+        assertThat(run("history erase -kind=config -name=service-defaults/leaky -yes")
+                        .code())
+                .isZero();
+
+        String history = "/v1/praetor/history?name=service-defaults/leaky&kind=";
+        assertThat(AGENT.get(history + "config")).contains("update").doesNotContain("hunter2");
+        assertThat(AGENT.get(history + "key")).contains("Y2hhbmdlZA==");
+        assertThat(AGENT.get("/v1/config/service-defaults?at=" + absent)).doesNotContain("leaky");
+        assertThat(run("rollback -kind=config -name=service-defaults/leaky -yes -to=" + leaked)
+                        .error())
+                .contains("410", "erased");
+        assertThat(AGENT.get("/v1/config/service-defaults/leaky")).contains("clean");
+    }
+
+    @Test
+    void erasesTheFreeFormFieldsOfCatalogObjects() {
+        String registration = """
+            {"Node": "leaky", "Address": "192.0.2.1", "NodeMeta": {"key": "%1$s"},
+             "Service": {"Service": "leaky", "Port": 4711, "Tags": ["%1$s"], "Meta": {"key": "%1$s"}},
+             "Check": {"CheckID": "c", "ServiceID": "leaky", "Notes": "%1$s", "Status": "passing"}}
+            """;
+        AGENT.put("/v1/catalog/register", registration.formatted("hunter2"));
+        String leaked = put("catalog-point", "");
+        AGENT.put("/v1/catalog/register", registration.formatted("clean"));
+
+        for (String kind : List.of("node", "service", "check")) {
+            String history = "/v1/praetor/history?name=leaky&kind=" + kind;
+            assertThat(AGENT.get(history)).contains("hunter2");
+            assertThat(run("history erase -name=leaky -yes -kind=" + kind).code())
+                    .isZero();
+            assertThat(AGENT.get(history)).contains("hidden").doesNotContain("hunter2");
+        }
+        assertThat(AGENT.get("/v1/health/service/leaky?passing&at=" + leaked))
+                .contains("4711")
+                .doesNotContain("hunter2");
     }
 
     @Test
@@ -236,6 +296,7 @@ class HistoryCommandsTest {
         history -diff                               | -diff requires -since
         history -since=yesterday                    | Invalid since
         history -follow -until=1                    | cannot be combined
+        history erase -kind=token -name=a -yes      | Invalid kind "token"
         history erase -prefix= -yes                 | must not be empty
         rollback -prefix= -to=1 -yes                | must not be empty
         rollback -name=a                            | -to is required

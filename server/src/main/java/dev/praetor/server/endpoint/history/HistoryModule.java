@@ -1,11 +1,17 @@
 package dev.praetor.server.endpoint.history;
 
+import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.history.EraseRequest;
+import dev.praetor.model.history.HistoryException;
+import dev.praetor.model.history.HistoryKind;
 import dev.praetor.protocol.CandidateMethods;
 import dev.praetor.protocol.HistoryMethods;
 import dev.praetor.protocol.KvMethods;
+import dev.praetor.protocol.RpcResponse;
+import dev.praetor.server.dispatch.ServiceMethod;
+import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.journal.Journal;
 import dev.praetor.server.journal.JournalCopier;
@@ -94,15 +100,10 @@ public final class HistoryModule implements ServerModule {
         Runnable canariesEnabled = () -> context.versionGate().require(ClusterVersion.V3, "canaries");
         registry.method(CandidateMethods.START, canariesEnabled, canarySync::start);
         registry.method(CandidateMethods.STORE, canariesEnabled, canarySync);
-        registry.method(
-                HistoryMethods.ERASE,
-                (request, permissions) -> context.proposals()
-                        .by(permissions)
-                        .propose(
-                                HistoryStateModule.ERASE_HISTORY,
-                                new EraseRequest("", request.names(), Responses.NO_TOKEN),
-                                "")
-                        .map(applied -> Responses.unshared(applied.index())));
+        ServiceMethod<EraseRequest, Long> erase =
+                (request, permissions) -> erase(context.proposals().by(permissions), request);
+        registry.method(HistoryMethods.ERASE, erase);
+        registry.method(HistoryMethods.ERASE_OBJECTS, erase);
         String self = context.settings().nodeId();
         JournalCopier copier = service.start(self, new RaftJournalPeers(self, context.consensus(), context.peers()));
         registry.method(
@@ -110,5 +111,20 @@ public final class HistoryModule implements ServerModule {
         registry.method(
                 HistoryMethods.CONFIRM_COPY, (request, _) -> Reply.of(Responses.unshared(copier.isPending(request))));
         registry.afterRaftStops(service::close);
+    }
+
+    private static Reply<RpcResponse<Long>> erase(Proposals proposals, EraseRequest request) {
+        HistoryKind kind = request.erasedKind();
+        if (kind == null) {
+            throw JournalReads.toRpcError(HistoryException.invalid("Invalid kind " + GoQuote.quote(request.kind())
+                    + ": only the history of key, config, node, service and check can be erased"));
+        }
+        boolean keys = kind == HistoryKind.KEY;
+        return proposals
+                .propose(
+                        keys ? HistoryStateModule.ERASE_HISTORY : HistoryStateModule.ERASE_OBJECT_HISTORY,
+                        new EraseRequest("", keys ? "" : kind.text(), request.names(), Responses.NO_TOKEN),
+                        "")
+                .map(applied -> Responses.unshared(applied.index()));
     }
 }

@@ -98,10 +98,13 @@ record KeyRollback(JournalView view, RollbackRequest request, Permissions permis
     /** Writing such a key would make it permanent. One that a session locked only after the point was permanent then. */
     private static boolean wasTemporary(HistoryRecord change, @Nullable String endedBy) {
         Bytes before = change.before();
-        return endedBy != null
-                && (before == null
-                        || !endedBy.equals(Author.SESSION)
-                        || !HistoryObjects.key(change.name(), before).session().isEmpty());
+        return HistoryObjects.hadTtl(change)
+                || (endedBy != null
+                        && (before == null
+                                || !endedBy.equals(Author.SESSION)
+                                || !HistoryObjects.key(change.name(), before)
+                                        .session()
+                                        .isEmpty()));
     }
 
     private boolean differsNow(HistoryRecord change) {
@@ -124,7 +127,7 @@ record KeyRollback(JournalView view, RollbackRequest request, Permissions permis
         }
     }
 
-    /** Keeps only the keys that differ, lists those that have expired, and stops at the first one that is denied or exceeds a limit. */
+    /** Keeps only the keys that differ, lists the temporary ones, and stops at the first one that is denied or exceeds a limit. */
     private Collection<HistoryRecord> changesToUndo(
             Selection selection, @Unsigned long to, RecordAccess access, KeyBatch batch, List<String> expired) {
         ReadBudget budget = new ReadBudget();

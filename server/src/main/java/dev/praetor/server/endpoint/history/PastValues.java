@@ -9,17 +9,6 @@ import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Authorizer;
 import dev.praetor.model.acl.rule.Resource;
-import dev.praetor.model.catalog.ConnectProxyConfigBuilder;
-import dev.praetor.model.catalog.HealthCheck;
-import dev.praetor.model.catalog.HealthCheckBuilder;
-import dev.praetor.model.catalog.HealthCheckCodec;
-import dev.praetor.model.catalog.HealthCheckDefinitionCodec;
-import dev.praetor.model.catalog.Node;
-import dev.praetor.model.catalog.NodeBuilder;
-import dev.praetor.model.catalog.NodeCodec;
-import dev.praetor.model.catalog.NodeService;
-import dev.praetor.model.catalog.NodeServiceBuilder;
-import dev.praetor.model.catalog.NodeServiceCodec;
 import dev.praetor.model.config.EntryKind;
 import dev.praetor.model.history.HistoryException;
 import dev.praetor.model.history.HistoryKind;
@@ -38,11 +27,8 @@ import dev.praetor.state.acl.AclTables;
 import dev.praetor.state.history.Subjects;
 import dev.praetor.state.table.Names;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,9 +42,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Evaluating the permissions that the token had at the time would be more precise, but their records may have expired.
  */
 final class PastValues {
-    private static final String HIDDEN = "<hidden>";
-    private static final Set<HistoryKind> KINDS =
-            Set.of(HistoryKind.KEY, HistoryKind.NODE, HistoryKind.SERVICE, HistoryKind.CHECK, HistoryKind.CONFIG);
 
     private final JournalView view;
     private final Authorizer authorizer;
@@ -101,8 +84,8 @@ final class PastValues {
         boolean beforeEnded = record.index() < horizon || changesBelowHorizon(record, start);
         boolean afterEnded = record.after() != null && changesBelowHorizon(record, record.index());
         return record.withVersions(
-                beforeEnded ? outline(record.kind(), record.before()) : record.before(),
-                afterEnded ? outline(record.kind(), record.after()) : record.after());
+                beforeEnded ? HistoryObjects.outline(record.kind(), record.before()) : record.before(),
+                afterEnded ? HistoryObjects.outline(record.kind(), record.after()) : record.after());
     }
 
     private boolean changesBelowHorizon(HistoryRecord record, @Unsigned long after) {
@@ -122,7 +105,7 @@ final class PastValues {
     }
 
     private boolean isProtected(HistoryRecord record) {
-        return KINDS.contains(record.kind()) && !mayWrite(record);
+        return record.kind().mayHoldSecrets() && !mayWrite(record);
     }
 
     private boolean mayWrite(HistoryRecord record) {
@@ -138,50 +121,6 @@ final class PastValues {
         return record.kind() == HistoryKind.NODE || name.isEmpty()
                 ? authorizer.allows(Resource.NODE, Access.WRITE, record.node())
                 : authorizer.allows(Resource.SERVICE, Access.WRITE, name.utf8());
-    }
-
-    /** Returns a catalog object without its free-form fields, and null for any other. */
-    private static @Nullable Bytes outline(HistoryKind kind, @Nullable Bytes version) {
-        if (version == null) {
-            return null;
-        }
-        return switch (kind) {
-            case NODE -> {
-                Node node = HistoryObjects.decode(version, NodeCodec.INSTANCE);
-                yield HistoryObjects.encode(
-                        NodeBuilder.from(node).meta(hidden(node.meta())).build(), NodeCodec.INSTANCE);
-            }
-            case SERVICE -> {
-                NodeService service = HistoryObjects.decode(version, NodeServiceCodec.INSTANCE);
-                NodeService outline = NodeServiceBuilder.from(service)
-                        .tags(hidden(service.tags()))
-                        .meta(hidden(service.meta()))
-                        .proxy(new ConnectProxyConfigBuilder()
-                                .destinationServiceName(service.proxy().destinationServiceName())
-                                .build())
-                        .build();
-                yield HistoryObjects.encode(outline, NodeServiceCodec.INSTANCE);
-            }
-            case CHECK -> {
-                HealthCheck check = HistoryObjects.decode(version, HealthCheckCodec.INSTANCE);
-                HealthCheck outline = HealthCheckBuilder.from(check)
-                        .notes(check.notes().isEmpty() ? "" : HIDDEN)
-                        .output(check.output().isEmpty() ? "" : HIDDEN)
-                        .serviceTags(hidden(check.serviceTags()))
-                        .definition(HealthCheckDefinitionCodec.ZERO)
-                        .build();
-                yield HistoryObjects.encode(outline, HealthCheckCodec.INSTANCE);
-            }
-            default -> null;
-        };
-    }
-
-    private static List<String> hidden(@Nullable List<String> tags) {
-        return Collections.nCopies(Lists.orEmpty(tags).size(), HIDDEN);
-    }
-
-    private static @Nullable Map<String, String> hidden(@Nullable Map<String, String> meta) {
-        return meta == null ? null : meta.keySet().stream().collect(Collectors.toMap(key -> key, _ -> HIDDEN));
     }
 
     private @Unsigned long lastChange(@Nullable TokenSummary summary) {

@@ -23,6 +23,7 @@ import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.endpoint.config.EntryRevisions;
 import dev.praetor.server.journal.JournalView;
+import dev.praetor.server.journal.PastStates;
 import dev.praetor.server.journal.Selection;
 import dev.praetor.server.settings.PrimarySettings;
 import dev.praetor.state.command.Command;
@@ -104,6 +105,7 @@ record Rollback(JournalReads reads, Proposals proposals, PrimarySettings primary
         if (changes.isEmpty()) {
             return nothing;
         }
+        PastStates.requireValues(view, selection, changes, permissions.authorizer());
         Bytes before = changes.iterator().next().before();
         ConfigEntryRequest write = EntryRevisions.revert(
                 ConfigTables.lookup(view.state()).find(parts[0], parts[1]),

@@ -15,7 +15,6 @@ import dev.praetor.agent.http.Responses;
 import dev.praetor.agent.http.Routes;
 import dev.praetor.agent.http.events.EventStreams;
 import dev.praetor.base.Lists;
-import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.history.EraseRequest;
 import dev.praetor.model.history.HistoryKind;
@@ -63,8 +62,8 @@ public final class HistoryEndpoints {
                 .returnsField("Count", long.class)
                 .produces("text/event-stream")
                 .handler(endpoints::list);
-        routes.delete("/v1/praetor/history", "Erase past values of keys")
-                .requiredQuery("kind=key")
+        routes.delete("/v1/praetor/history", "Erase past values")
+                .requiredQuery("kind=key|config|node|service|check")
                 .query(DATACENTER, "name=NAME prefix=PREFIX")
                 .returns(boolean.class)
                 .handler(endpoints::erase);
@@ -119,16 +118,19 @@ public final class HistoryEndpoints {
     private Reply<Response> erase(Request request) {
         calls.common().rejectEnterprise(request);
         String kind = request.parameters().text("kind");
-        if (!kind.equals(HistoryKind.KEY.text())) {
-            throw new HttpError(
-                    400,
-                    "Invalid kind " + GoQuote.quote(kind) + ": only the history of keys can be erased; pass kind=key");
+        if (kind.isEmpty()) {
+            throw new HttpError(400, "Missing kind: pass key, config, node, service or check");
         }
         EraseRequest erase = new EraseRequest(
                 calls.common().datacenter(request),
+                kind,
                 HistoryParameters.requiredNames(request.parameters()),
                 token(request));
-        return calls.call(HistoryMethods.ERASE, erase, request).map(index -> withIndex(Responses.TRUE, index));
+        return calls.call(
+                        kind.equals(HistoryKind.KEY.text()) ? HistoryMethods.ERASE : HistoryMethods.ERASE_OBJECTS,
+                        erase,
+                        request)
+                .map(index -> withIndex(Responses.TRUE, index));
     }
 
     private Reply<Response> rollBack(Request request) {
