@@ -41,6 +41,10 @@ final class DestructiveRequestsTest {
         DELETE | kv/app?recurse&separator=/      | "separator"
         DELETE | kv/app?recurse&dry-run          | "dry-run"
         DELETE | kv/app?recurse&filter=Flags==1  | "filter"
+        DELETE | kv/apple?release=other          | "release"
+        DELETE | kv/apple?acquire                | "acquire"
+        PUT    | agent/maintenance?enable=true&dc=dc2 | "dc2"
+        PUT    | agent/force-leave/n?dc=dc2      | "dc2"
         PUT    | kv/apple?dry-run=true           | "dry-run"
         PUT    | agent/force-leave/n?prune=False | prune=False
         GET    | catalog/services?peer=west      | "peer"
@@ -56,6 +60,41 @@ final class DestructiveRequestsTest {
         assertThat(response.statusCode()).isEqualTo(400);
         assertThat(response.body()).contains(named);
         assertThat(agent.get("/v1/kv/apple?raw").body()).isEqualTo("red");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        catalog/deregister | {"Node": "db1", "ServiceID": ""}                             | ServiceID is empty
+        catalog/deregister | {"Node": "db1", "checkid": ""}                               | CheckID is empty
+        catalog/deregister | {"Node": "db1", "Service_ID": "db"}                          | Service_ID
+        txn                | [{"KV": {"Verb": "set", "Key": "apple", "Index": 1}}]        | ignores Index
+        txn                | [{"KV": {"Verb": "delete", "Key": "apple", "Index": 1}}]     | ignores Index
+        txn                | [{"KV": {"Verb": "delete", "Key": "apple", "Session": "s"}}] | ignores Session
+        session/create     | {"TLL": "10s"}                                               | "TLL"
+        session/create     | {"TTL": "10s", "lock_delay": 60}                             | "lock_delay"
+        """)
+    void rejectsAFieldThatItWouldIgnore(String path, String body, String error) {
+        agent.put("/v1/kv/apple", "red");
+        agent.put("/v1/catalog/register", "{\"Node\": \"db1\", \"Address\": \"192.0.2.1\"}");
+
+        HttpResponse<String> response = agent.put("/v1/" + path, body);
+
+        assertThat(response.statusCode()).isEqualTo(400);
+        assertThat(response.body()).contains(error);
+        assertThat(agent.get("/v1/kv/apple?raw").body()).isEqualTo("red");
+        assertThat(agent.get("/v1/catalog/nodes").body()).contains("db1");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        catalog/deregister                    | {"Node": "db2", "Datacenter": "", "ServiceID": "", "CheckID": ""}
+        catalog/deregister                    | {"Node": "db2", "ServiceID": null}
+        session/create                        | {"ttl": "10s", "Namespace": "default", "CreateIndex": 0, "Owner": null}
+        agent/service/register?dc=dc2         | {"Name": "reads-from-dc2"}
+        agent/maintenance?enable=false&dc=dc1 | ``
+        """)
+    void acceptsWhatClientLibrariesAdd(String path, String body) {
+        assertThat(agent.put("/v1/" + path, body).statusCode()).isEqualTo(200);
     }
 
     @Test

@@ -21,6 +21,7 @@ public final class Routes {
     private final Map<Operation, UnsupportedParameters> unsupported = new HashMap<>();
     private int longestPrefix;
     private @Nullable String home;
+    private String datacenter = "";
 
     private record Operation(String method, String pattern, String suffix) {
         Operation(String method, Route route) {
@@ -60,11 +61,17 @@ public final class Routes {
         unsupported.put(new Operation(endpoint.method(), route), UnsupportedParameters.of(endpoint));
     }
 
+    /** Sets the agent's datacenter, the only one that a change to the agent may name. */
+    public Routes datacenter(String name) {
+        datacenter = name;
+        return this;
+    }
+
     /** Returns the error for a parameter that the endpoint must not ignore, or null. */
     @Nullable
     String rejection(String method, Route route, Parameters parameters) {
         UnsupportedParameters names = parameters.isEmpty() ? null : unsupported.get(new Operation(method, route));
-        return names == null ? null : names.rejection(parameters);
+        return names == null ? null : names.rejection(parameters, datacenter);
     }
 
     /** Registers a debug endpoint, which accepts every method and gets none of the API headers. */

@@ -1,5 +1,6 @@
 package dev.praetor.agent.http;
 
+import dev.praetor.base.go.GoQuote;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -9,12 +10,17 @@ import org.jspecify.annotations.Nullable;
  * another cluster's data. Other unknown parameters are ignored, because clients add some to every request.
  *
  * @param names the parameters to reject
+ * @param changesAgent whether the endpoint changes the agent itself, which {@code dc} cannot redirect. Registrations and
+ *     check updates do not count, because Consul's Go client sends its default datacenter with them
  */
-record UnsupportedParameters(List<String> names) {
+record UnsupportedParameters(List<String> names, boolean changesAgent) {
 
     /** Each of these restricts a request on some endpoint. */
     private static final List<String> ON_WRITES =
-            List.of("cas", "dry-run", "filter", "peer", "separator", "service", "ttl");
+            List.of("acquire", "cas", "dry-run", "filter", "peer", "release", "separator", "service", "ttl");
+
+    /** These restrict a request even without a value. */
+    private static final List<String> FLAGS = List.of("acquire", "dry-run", "release");
 
     static UnsupportedParameters of(Endpoint endpoint) {
         boolean isDiscovery = endpoint.path().matches("/v1/(catalog|health)/(?!datacenters).*");
@@ -23,16 +29,23 @@ record UnsupportedParameters(List<String> names) {
         for (String declared : String.join(" ", endpoint.query()).split(" ", -1)) {
             names.remove(declared.split("=", -1)[0]);
         }
-        return new UnsupportedParameters(List.copyOf(names));
+        return new UnsupportedParameters(
+                List.copyOf(names),
+                endpoint.path().matches("/v1/agent/(force-leave|join|leave|maintenance|reload|token)(/.*)?"));
     }
 
     /** Returns the error for a request, or null. */
     @Nullable
-    String rejection(Parameters parameters) {
+    String rejection(Parameters parameters, String datacenter) {
+        String target =
+                changesAgent ? parameters.text(parameters.text("datacenter").isEmpty() ? "dc" : "datacenter") : "";
+        if (!target.isEmpty() && !datacenter.isEmpty() && !target.equalsIgnoreCase(datacenter)) {
+            return "Invalid query parameter: \"dc\" - this endpoint acts on this agent, which is not in the datacenter "
+                    + GoQuote.quote(target) + ". Send the request to an agent there";
+        }
         for (String name : names) {
             String value = parameters.first(name);
-            // An empty value restricts nothing, except that of a flag.
-            if (value != null && (!value.isEmpty() || name.equals("dry-run"))) {
+            if (value != null && (!value.isEmpty() || FLAGS.contains(name))) {
                 return "Invalid query parameter: \"" + name
                         + "\" - this endpoint does not support it, so nothing was done";
             }

@@ -1,7 +1,9 @@
 package dev.praetor.agent.http.handler.txn;
 
+import dev.praetor.agent.http.HttpError;
 import dev.praetor.model.catalog.Node;
 import dev.praetor.model.catalog.NodeBuilder;
+import dev.praetor.model.txn.TxnKVOp;
 import dev.praetor.model.txn.TxnNodeOp;
 import dev.praetor.model.txn.TxnOp;
 import java.util.ArrayList;
@@ -35,6 +37,7 @@ record Operations(List<TxnOp> list, boolean readOnly) {
 
     private static @Nullable TxnOp normalize(TxnOp raw, String datacenter) {
         if (raw.kv() != null) {
+            rejectIgnoredConditions(raw.kv());
             return new TxnOp(raw.kv(), null, null, null, null);
         }
         if (raw.node() != null) {
@@ -44,6 +47,27 @@ record Operations(List<TxnOp> list, boolean readOnly) {
             return new TxnOp(null, null, raw.service(), null, null);
         }
         return raw.check() == null ? null : new TxnOp(null, null, null, raw.check(), null);
+    }
+
+    /** A caller that passes a condition relies on it. */
+    private static void rejectIgnoredConditions(TxnKVOp operation) {
+        String verb = operation.verb();
+        if (!KEY_WRITES.contains(verb)) {
+            return;
+        }
+        if (operation.dirEnt().raftIndex().modifyIndex() != 0 && !verb.endsWith("cas")) {
+            throw ignored(verb, "Index", "cas, delete-cas or check-index");
+        }
+        if (!operation.dirEnt().session().isEmpty() && !verb.endsWith("lock")) {
+            throw ignored(verb, "Session", "lock, unlock or check-session");
+        }
+    }
+
+    private static HttpError ignored(String verb, String field, String alternatives) {
+        return new HttpError(
+                400,
+                "The verb \"" + verb + "\" ignores " + field + ", so nothing was written. Remove the field, or use "
+                        + alternatives);
     }
 
     /** Defaults a node's datacenter to the agent's. */
