@@ -45,15 +45,19 @@ import org.slf4j.LoggerFactory;
  * reported it, it is deny. The values are stored, so they also apply after a restart during an outage. An agent that has
  * never seen a server uses the built-in values, or nobody could make it join.
  */
-final class AccessDefaults {
+public final class AccessDefaults {
     private static final Logger log = LoggerFactory.getLogger("agent.acl");
     private static final String FILE = "server-defaults";
     private static final Duration REFRESH = Duration.ofSeconds(30);
     private static final Duration RETRY = Duration.ofSeconds(1);
 
-    /** The policies are {@code allow}, {@code deny} or empty. */
-    private record Servers(boolean acls, String aclPolicy, String intentionPolicy) {
-        static final Servers UNKNOWN = new Servers(false, "", "");
+    /**
+     * The policies are {@code allow}, {@code deny} or empty.
+     *
+     * @param decided whether {@code acls} is more than the built-in value
+     */
+    private record Servers(boolean decided, boolean acls, String aclPolicy, String intentionPolicy) {
+        static final Servers UNKNOWN = new Servers(false, false, "", "");
     }
 
     private final RuntimeConfig config;
@@ -62,19 +66,19 @@ final class AccessDefaults {
     private volatile Servers servers;
     private volatile @Nullable AclCalls calls;
 
-    AccessDefaults(RuntimeConfig config) {
+    public AccessDefaults(RuntimeConfig config) {
         this.config = config;
         Path directory = config.node().dataDirectory();
         file = config.node().server() || directory == null ? null : directory.resolve(FILE);
         servers = file == null || !Files.exists(file) ? Servers.UNKNOWN : load(file);
     }
 
-    boolean aclsEnabled() {
+    public boolean aclsEnabled() {
         return config.settings().has(AclKeys.ENABLED) ? config.get(AclKeys.ENABLED) : servers.acls();
     }
 
     /** Returns whether operations that no rule matches are allowed. */
-    boolean allowsByDefault() {
+    public boolean allowsByDefault() {
         Servers known = servers;
         return followsAclPolicy(known) ? known.aclPolicy().equals("allow") : config.allowsByDefault();
     }
@@ -146,13 +150,16 @@ final class AccessDefaults {
 
     private void refresh(GossipPools gossip, Timers timers) {
         readTags(gossip.servers(), true);
-        fetch().whenDone(_ ->
-                timers.schedule(hasAclPolicy() || !servers.acls() ? REFRESH : RETRY, () -> refresh(gossip, timers)));
+        fetch().whenDone(_ -> {
+            boolean known = servers.decided() && (hasAclPolicy() || !servers.acls());
+            timers.schedule(known ? REFRESH : RETRY, () -> refresh(gossip, timers));
+        });
     }
 
     /**
-     * ACLs count as enabled once all servers have them, because the others reject every token lookup. They stay so until none
-     * has them, or one server that has lost its configuration would open every client agent.
+     * While the servers disagree on ACLs, an agent keeps its decision. During a rollout, the servers without ACLs would reject
+     * its token lookups, and later, one server that has lost its configuration must not open it. A new agent cannot tell
+     * those cases apart, so it enforces ACLs.
      *
      * @param complete false while the servers arrive one by one
      */
@@ -163,12 +170,13 @@ final class AccessDefaults {
         }
         Predicate<ServerMember> hasAcls = server -> server.member().tag("acls").equals("1");
         boolean all = alive.stream().allMatch(hasAcls);
+        boolean any = alive.stream().anyMatch(hasAcls);
         boolean none = complete && lan.present().stream().noneMatch(hasAcls);
         Set<String> policies = alive.stream().map(IntentionTag::of).collect(Collectors.toSet());
         String intentions = policies.contains("deny") ? "deny" : policies.equals(Set.of("allow")) ? "allow" : "";
         update(known -> {
-            boolean acls = all || (known.acls() && !none);
-            return new Servers(acls, acls ? known.aclPolicy() : "", intentions);
+            boolean acls = all || (known.decided() ? known.acls() && !none : any);
+            return new Servers(known.decided() || acls || complete, acls, acls ? known.aclPolicy() : "", intentions);
         });
     }
 
@@ -179,7 +187,7 @@ final class AccessDefaults {
         }
         return started.defaultPolicy()
                 .map(policy -> {
-                    update(known -> new Servers(known.acls(), policy, known.intentionPolicy()));
+                    update(known -> new Servers(known.decided(), known.acls(), policy, known.intentionPolicy()));
                     return true;
                 })
                 .otherwise(_ -> Reply.of(false));
@@ -202,16 +210,16 @@ final class AccessDefaults {
         try {
             String[] fields = Files.readString(file).strip().split(",", -1);
             if (fields.length == 3) {
-                return new Servers(!fields[0].equals("false"), fields[1], fields[2]);
+                return new Servers(true, !fields[0].equals("false"), fields[1], fields[2]);
             }
         } catch (IOException e) {
             log.atWarn().addKeyValue("error", FileErrors.reason(e)).log("failed to read {}", file);
         }
-        return new Servers(true, "", "");
+        return new Servers(true, true, "", "");
     }
 
     private void store() {
-        if (file == null) {
+        if (file == null || !servers.decided()) {
             return;
         }
         synchronized (listeners) {

@@ -51,7 +51,7 @@ record ApiModule(Api api, AclGuard guard, AgentCache cache, LiveSettings setting
         Api api = new Api(agent.router, cache, settings, config.node().datacenter(), node, agent.tokens::ofRequests);
         AclGuard guard = new AclGuard(agent.permissions, api.parameters()::token, node);
 
-        Routes routes = agent.routes;
+        Routes routes = agent.routes.datacenter(config.node().datacenter());
         ServerEndpoints.register(
                 routes,
                 api,
@@ -72,7 +72,7 @@ record ApiModule(Api api, AclGuard guard, AgentCache cache, LiveSettings setting
         Supplier<UiConfig> ui = () -> config.ui().reloadedTo(agent.current().ui());
         List<String> domains = List.of(config.get(DnsKeys.DOMAIN), config.get(DnsKeys.ALT_DOMAIN));
         UiEndpoints.register(routes, api, ui, agent.blocking, guard, domains);
-        WebUi.register(routes, config, ui, settings, agent.blocking);
+        WebUi.register(routes, config, ui, defaults::aclsEnabled, settings, agent.blocking);
         return new ApiModule(api, guard, cache, settings);
     }
 

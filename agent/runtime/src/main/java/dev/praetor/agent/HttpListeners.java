@@ -7,7 +7,6 @@ import dev.praetor.agent.config.AuditConfig;
 import dev.praetor.agent.config.ConfigException;
 import dev.praetor.agent.config.NetworkConfig;
 import dev.praetor.agent.config.RuntimeConfig;
-import dev.praetor.agent.config.key.AclKeys;
 import dev.praetor.agent.config.key.NetworkKeys;
 import dev.praetor.agent.http.BindErrors;
 import dev.praetor.agent.http.HttpServer;
@@ -75,7 +74,7 @@ final class HttpListeners {
             agent.lifecycle.onStop(Stop.RUNTIME, loops::close);
             shared = loops.group();
         }
-        HttpTelemetry telemetry = new HttpTelemetry(agent.metrics, agent.config.get(AclKeys.ENABLED));
+        HttpTelemetry telemetry = new HttpTelemetry(agent.metrics, agent.access.defaults()::aclsEnabled);
         HttpServer server = new HttpServer(agent.routes, settings, telemetry, audit, agent.clock, shared);
         HttpListeners listeners = new HttpListeners(server, agent.config, agent.tls::https);
         server.setAccepting(false);

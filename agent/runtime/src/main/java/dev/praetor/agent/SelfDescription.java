@@ -5,7 +5,6 @@ import dev.praetor.agent.config.HeartbeatConfig;
 import dev.praetor.agent.config.NetworkConfig;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.TlsConfig;
-import dev.praetor.agent.config.key.AclKeys;
 import dev.praetor.agent.http.handler.agent.AgentDescription;
 import dev.praetor.agent.http.handler.agent.AgentRoutes;
 import dev.praetor.agent.http.handler.agent.ClusterApi;
@@ -118,7 +117,7 @@ final class SelfDescription implements AgentDescription {
             sections.put("tls", certificateStats);
         }
         SortedMap<String, String> consul = new TreeMap<>();
-        consul.put("acl", agent.config.get(AclKeys.ENABLED) ? "enabled" : "disabled");
+        consul.put("acl", agent.permissions.isOff() ? "disabled" : "enabled");
         sections.put("consul", consul);
         if (!server()) {
             consul.put(

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.praetor.interop.agent.Executable;
 import dev.praetor.interop.xds.TestMesh.Node;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -35,11 +37,17 @@ final class ClientDefaultsTest {
             TestMesh.eventually(() ->
                     assertThat(client.agent().get(LEAF + "?token=root").body()).contains("PRIVATE KEY"));
 
-            mesh.startAgent(Executable.path(), "s2", "-server", join);
+            Node open = mesh.startAgent(Executable.path(), "s2", "-server", join);
             TestMesh.eventually(() -> assertThat(
                             client.agent().get("/v1/agent/members?token=root").body())
                     .contains("\"s2\""));
             assertThat(client.agent().get(LEAF).statusCode()).isEqualTo(403);
+
+            Node late = mesh.startAgent(
+                    Executable.path(), "c2", "-retry-join=" + open.agent().lanAddress(), "-ui");
+            TestMesh.eventually(() ->
+                    assertThat(late.agent().get("/v1/agent/self").statusCode()).isEqualTo(403));
+            assertThat(late.agent().get("/ui/").body()).contains("aclsEnabled&quot;:true");
 
             // Only the server without ACLs is left to look up a token.
             server.agent().kill();
@@ -47,6 +55,26 @@ final class ClientDefaultsTest {
                     () -> assertThat(client.agent().get(LEAF + "?token=first").statusCode())
                             .isEqualTo(403));
             assertThat(client.agent().get(LEAF + "?token=second").statusCode()).isEqualTo(403);
+        }
+    }
+
+    @Test
+    void staysOpenWhileItsServersEnableAclsOneByOne() {
+        try (TestMesh mesh = new TestMesh(directory)) {
+            Node server = mesh.startAgent(Executable.path(), "s1", "-server", "-bootstrap");
+            String join = "-retry-join=" + server.agent().lanAddress();
+            Node client = mesh.startAgent(Executable.path(), "c1", join);
+            TestMesh.eventually(() -> {
+                try (Stream<Path> files = Files.walk(directory)) {
+                    assertThat(files).anyMatch(file -> file.endsWith("server-defaults"));
+                }
+            });
+
+            mesh.startAgent(Executable.path(), "s2", "-server", join, "-hcl=acl { enabled = true }");
+
+            TestMesh.eventually(() ->
+                    assertThat(client.agent().get("/v1/agent/members").body()).contains("\"s2\""));
+            assertThat(client.agent().get("/v1/agent/self").body()).contains("\"acl\":\"disabled\"");
         }
     }
 
@@ -84,6 +112,7 @@ final class ClientDefaultsTest {
                     assertThat(client.agent().get(LEAF + "?token=root").body()).contains("PRIVATE KEY"));
             mesh.startEnvoy(client, admin, "-proxy-id=db-sidecar-proxy", "-token=root");
             assertThat(client.agent().get(LEAF).statusCode()).isEqualTo(anonymous);
+            assertThat(client.agent().get("/v1/agent/self?token=root").body()).contains("\"acl\":\"enabled\"");
             assertThat(client.agent()
                             .post("/v1/agent/connect/authorize?token=root", """
                                 {"Target": "db", "ClientCertURI": "spiffe://x.consul/ns/default/dc/dc1/svc/web"}
@@ -105,6 +134,7 @@ final class ClientDefaultsTest {
                 TestMesh.eventually(
                         () -> assertThat(restarted.agent().get("/v1/agent/self").statusCode())
                                 .isEqualTo(403));
+                assertThat(restarted.agent().log()).contains("ACL Enabled: true", "ACL Default Policy: deny");
             }
         }
     }

@@ -4,7 +4,6 @@ import dev.praetor.agent.acl.AgentToken;
 import dev.praetor.agent.acl.AgentTokens;
 import dev.praetor.agent.acl.LocalPermissions;
 import dev.praetor.agent.config.RuntimeConfig;
-import dev.praetor.agent.config.key.AclKeys;
 import dev.praetor.base.metrics.Label;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.pki.ExpiryThresholds;
@@ -57,11 +56,12 @@ public final class TokenExpiryMonitor {
 
     /** Registers the metric, and checks the tokens until the timers are closed. */
     public void begin(Timers timers, Metrics metrics) {
-        if (config.get(AclKeys.ENABLED)) {
-            metrics.collector(
-                    () -> metrics.gaugeFamily("praetor.agent.token.expiry").replace(secondsLeft()));
-            schedule(timers);
-        }
+        metrics.collector(() -> {
+            if (!permissions.isOff()) {
+                metrics.gaugeFamily("praetor.agent.token.expiry").replace(secondsLeft());
+            }
+        });
+        schedule(timers);
     }
 
     private void schedule(Timers timers) {

@@ -1,5 +1,6 @@
 package dev.praetor.agent.process;
 
+import dev.praetor.agent.AccessDefaults;
 import dev.praetor.agent.Agent;
 import dev.praetor.agent.HostContext;
 import dev.praetor.agent.autoconfig.ClientEnrollment;
@@ -128,7 +129,8 @@ public final class AgentProcess {
         String nodeId = nodeId(config);
         AgentTls tls = tls(config);
         if (!config.get(LogKeys.JSON)) {
-            out.print(Banner.of(config, nodeId));
+            AccessDefaults access = new AccessDefaults(config);
+            out.print(Banner.of(config, nodeId, access.aclsEnabled(), access.allowsByDefault()));
             out.flush();
         }
         logs.start();

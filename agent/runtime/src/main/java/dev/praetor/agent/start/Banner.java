@@ -3,7 +3,6 @@ package dev.praetor.agent.start;
 import dev.praetor.agent.config.NetworkConfig;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.TlsConfig;
-import dev.praetor.agent.config.key.AclKeys;
 import dev.praetor.agent.config.key.EnrollmentKeys;
 import dev.praetor.agent.config.key.GossipKeys;
 import dev.praetor.base.Build;
@@ -16,7 +15,7 @@ public final class Banner {
 
     private Banner() {}
 
-    public static String of(RuntimeConfig config, String nodeId) {
+    public static String of(RuntimeConfig config, String nodeId, boolean aclsEnabled, boolean allowsByDefault) {
         NetworkConfig network = config.network();
         NetworkConfig.Ports ports = network.ports();
         boolean server = config.node().server();
@@ -58,11 +57,11 @@ public final class Banner {
                 "Auto-Encrypt-TLS",
                 Boolean.toString(config.settings().get(EnrollmentKeys.AUTO_ENCRYPT_TLS)
                         || config.settings().get(EnrollmentKeys.AUTO_ENCRYPT_ALLOW_TLS)));
-        line(out, "ACL Enabled", Boolean.toString(config.get(AclKeys.ENABLED)));
+        line(out, "ACL Enabled", Boolean.toString(aclsEnabled));
         if (server) {
             line(out, "Reporting Enabled", "false");
         }
-        line(out, "ACL Default Policy", config.allowsByDefault() ? "allow" : "deny");
+        line(out, "ACL Default Policy", allowsByDefault ? "allow" : "deny");
         TlsConfig tls = config.tls();
         line(out, "HTTPS TLS", incoming(tls.https()) + outgoing(tls.https()) + version(tls.https()));
         line(out, "gRPC TLS", incoming(tls.grpc()) + version(tls.grpc()));

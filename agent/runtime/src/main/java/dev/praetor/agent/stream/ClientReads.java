@@ -2,7 +2,6 @@ package dev.praetor.agent.stream;
 
 import dev.praetor.agent.acl.LocalPermissions;
 import dev.praetor.agent.config.RuntimeConfig;
-import dev.praetor.agent.config.key.AclKeys;
 import dev.praetor.agent.config.key.RpcKeys;
 import dev.praetor.agent.limit.Calls;
 import dev.praetor.base.memory.HeapShare;
@@ -17,6 +16,7 @@ import dev.praetor.rpc.client.Dialer;
 import dev.praetor.rpc.delivery.ServerProbe;
 import dev.praetor.rpc.select.ServerHealth;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -58,14 +58,15 @@ public final class ClientReads implements AutoCloseable {
         outage = new ServerOutage(servers.health()::anyResponds, agent.clock(), agent.timers(), agent.random());
         Calls calls = servers.calls();
         boolean enabled = config.get(RpcKeys.USE_LOCAL_READS);
-        boolean deniesInOutage =
-                config.get(AclKeys.ENABLED) && config.remoteAcls().downPolicy().equals("deny");
+        boolean downPolicyDenies = config.remoteAcls().downPolicy().equals("deny");
+        BooleanSupplier deniesInOutage =
+                () -> downPolicyDenies && !agent.permissions().isOff();
         SeenIndexes seen = new SeenIndexes(agent.datacenter(), agent.clock());
         if (enabled) {
             calls.observe(seen);
         }
         calls.observe(outage);
-        OutageCopies copies = enabled && !deniesInOutage
+        OutageCopies copies = enabled
                 ? new OutageCopies(
                         agent,
                         calls,
@@ -109,7 +110,7 @@ public final class ClientReads implements AutoCloseable {
             router = services.router();
             forDns = router;
         }
-        dnsRouter = copies == null ? forDns : new DnsFallback(forDns, copies, outage, agent);
+        dnsRouter = copies == null ? forDns : new DnsFallback(forDns, copies, outage, agent, deniesInOutage);
     }
 
     /** Returns timers that wait for a busy event loop, where the response that they time out may already have arrived. */

@@ -13,6 +13,7 @@ import dev.praetor.protocol.Router;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -45,8 +46,16 @@ final class DnsFallback implements Router {
     private final Clock clock;
     private final Timers timers;
     private final Sample fallbacks;
+    private final BooleanSupplier forbidden;
 
-    DnsFallback(Router router, OutageCopies copies, ServerOutage outage, ClientReads.Context agent) {
+    /** @param forbidden whether the ACL down policy rules out a fallback at the moment */
+    DnsFallback(
+            Router router,
+            OutageCopies copies,
+            ServerOutage outage,
+            ClientReads.Context agent,
+            BooleanSupplier forbidden) {
+        this.forbidden = forbidden;
         this.router = router;
         this.copies = copies;
         this.outage = outage;
@@ -60,7 +69,7 @@ final class DnsFallback implements Router {
     @Override
     public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
         QueryOptions options = method.routing().optionsOf(request);
-        if (options == null || !options.allowStale()) {
+        if (options == null || !options.allowStale() || forbidden.getAsBoolean()) {
             return router.call(method, request, caller);
         }
         DnsRead<Q, R> read = new DnsRead<>(method, request);

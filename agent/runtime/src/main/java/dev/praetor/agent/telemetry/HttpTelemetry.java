@@ -11,6 +11,7 @@ import java.net.InetAddress;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,10 +27,10 @@ public final class HttpTelemetry implements RequestObserver {
     private static final Set<String> METHODS = Set.of("GET", "PUT", "POST", "DELETE", "HEAD", "OPTIONS", "PATCH");
 
     private final Metrics metrics;
-    private final boolean aclsEnabled;
+    private final BooleanSupplier aclsEnabled;
     private final ConcurrentMap<String, ConcurrentMap<String, Sample>> times = new ConcurrentHashMap<>();
 
-    public HttpTelemetry(Metrics metrics, boolean aclsEnabled) {
+    public HttpTelemetry(Metrics metrics, BooleanSupplier aclsEnabled) {
         this.metrics = metrics;
         this.aclsEnabled = aclsEnabled;
     }
@@ -50,7 +51,7 @@ public final class HttpTelemetry implements RequestObserver {
     @Override
     public void failed(Request request, String pattern, String escapedPath, String query, String error) {
         // Commands such as `kv export` look up their token to find out whether ACLs are enabled.
-        boolean expected = !aclsEnabled && escapedPath.equals("/v1/acl/token/self");
+        boolean expected = !aclsEnabled.getAsBoolean() && escapedPath.equals("/v1/acl/token/self");
         (expected ? log.atDebug() : log.atError())
                 .addKeyValue("method", request.method())
                 .addKeyValue("url", LoggedUrl.of(request, pattern, escapedPath, query))

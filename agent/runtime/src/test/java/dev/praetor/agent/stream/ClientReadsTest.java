@@ -23,6 +23,7 @@ import dev.praetor.protocol.HealthMethods;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
+import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.rpc.Loops;
 import dev.praetor.rpc.TransportSecurity;
 import dev.praetor.rpc.client.ConnectionPool;
@@ -56,18 +57,22 @@ final class ClientReadsTest {
                 "use_streaming_backend = false | false | true",
                 "acl { enabled = true, down_policy = \"deny\" } | true | false",
                 "acl { enabled = true, down_policy = \"extend-cache\" } | true | true",
+                "acl { down_policy = \"deny\" } | true | false",
                 "acl { enabled = false, down_policy = \"deny\" } | true | true"
             })
     void settingsSelectTheSteps(String setting, boolean opensViews, boolean survivesOutage) throws ConfigException {
         ManualClock clock = new ManualClock();
         ManualTimers timers = new ManualTimers(clock);
         Metrics metrics = ManualMetrics.create(clock, timers);
+        // The servers have ACLs.
+        LocalPermissions permissions =
+                setting.contains("enabled = false") ? LocalPermissions.OFF : _ -> Reply.of(Permissions.UNLIMITED);
         try (Loops loops = Loops.create(1)) {
             Dialer dialer = new Dialer(loops, TransportSecurity.PLAIN);
             try (ConnectionPool pool = new ConnectionPool(dialer, PoolSettings.CLIENT);
                     ClientReads reads = new ClientReads(
                             ConfigFixture.dev(setting),
-                            new ClientReads.Context("dc1", LocalPermissions.OFF, metrics, clock, timers, new Random(1)),
+                            new ClientReads.Context("dc1", permissions, metrics, clock, timers, new Random(1)),
                             servers(dialer, pool, clock, timers),
                             GrpcObserver.NONE)) {
                 for (int read = 0; read < 5; read++) {

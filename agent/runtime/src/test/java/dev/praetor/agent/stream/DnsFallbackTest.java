@@ -129,7 +129,7 @@ final class DnsFallbackTest {
         copies = new OutageCopies(agent, calls, seen, Duration.ofSeconds(30), 50_000, outage::isOngoing);
         List.of(seen, outage, copies).forEach(calls::observe);
         http = calls;
-        dns = new DnsFallback(http, copies, outage, agent);
+        dns = new DnsFallback(http, copies, outage, agent, () -> false);
     }
 
     private Reply<Boolean> anyResponds() {

@@ -2,7 +2,6 @@ package dev.praetor.agent.http.page;
 
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.UiConfig;
-import dev.praetor.agent.config.key.AclKeys;
 import dev.praetor.agent.config.key.MeshKeys;
 import java.util.HashMap;
 import java.util.List;
@@ -20,10 +19,10 @@ final class ConsulSettings {
      * @param agent the startup configuration
      * @param ui the current UI configuration
      */
-    static Map<String, Object> of(RuntimeConfig agent, UiConfig ui) {
+    static Map<String, Object> of(RuntimeConfig agent, UiConfig ui, boolean aclsEnabled) {
         Map<String, Object> values = new HashMap<>();
         values.put("ContentPath", ui.address());
-        values.put("ACLsEnabled", agent.get(AclKeys.ENABLED));
+        values.put("ACLsEnabled", aclsEnabled);
         values.put("HCPEnabled", false);
         values.put("PeeringEnabled", agent.settings().get(MeshKeys.PEERING_ENABLED));
         values.put("LocalDatacenter", agent.node().datacenter());

@@ -22,10 +22,10 @@ final class IndexHtml {
      * @param agent the startup configuration
      * @param ui the current UI configuration
      */
-    IndexHtml(RuntimeConfig agent, UiConfig ui) {
+    IndexHtml(RuntimeConfig agent, UiConfig ui, boolean aclsEnabled) {
         address = ui.address();
-        settings = PageSettings.json(agent, ui);
-        consul = new ConsulTemplate(ConsulSettings.of(agent, ui));
+        settings = PageSettings.json(agent, ui, aclsEnabled);
+        consul = new ConsulTemplate(ConsulSettings.of(agent, ui, aclsEnabled));
     }
 
     /** Fills in the placeholders of Praetor's web UI, or those of a copy of Consul's. */

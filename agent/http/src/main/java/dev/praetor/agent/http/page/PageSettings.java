@@ -2,7 +2,6 @@ package dev.praetor.agent.http.page;
 
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.UiConfig;
-import dev.praetor.agent.config.key.AclKeys;
 import dev.praetor.agent.config.key.DnsKeys;
 import dev.praetor.base.Build;
 import dev.praetor.base.Version;
@@ -22,7 +21,7 @@ final class PageSettings {
      * @param agent the startup configuration
      * @param ui the current UI configuration, which a reload may have changed
      */
-    static String json(RuntimeConfig agent, UiConfig ui) {
+    static String json(RuntimeConfig agent, UiConfig ui, boolean aclsEnabled) {
         JsonWriter out = new JsonWriter();
         out.beginObject();
         text(out, "datacenter", agent.node().datacenter());
@@ -32,7 +31,7 @@ final class PageSettings {
         text(out, "version", Version.RELEASE);
         text(out, "praetorVersion", Build.current().version());
         text(out, "praetorCommit", Build.current().commit());
-        flag(out, "aclsEnabled", agent.get(AclKeys.ENABLED));
+        flag(out, "aclsEnabled", aclsEnabled);
         text(out, "metricsProvider", ui.metricsProvider());
         out.key("metricsProviderOptions");
         out.any(options(ui));

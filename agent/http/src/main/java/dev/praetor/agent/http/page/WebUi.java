@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -31,7 +32,7 @@ public final class WebUi {
     private static final String NO_ROBOTS = "# http://www.robotstxt.org\nUser-agent: *\nDisallow: /\n";
 
     /** The sites built for one configuration. */
-    private record CachedSites(UiConfig config, Site files, Site scripts) {
+    private record CachedSites(UiConfig config, boolean aclsEnabled, Site files, Site scripts) {
 
         Site siteFor(PageAddress address) {
             return address.name().equals(ProviderScripts.NAME) ? scripts : files;
@@ -40,13 +41,20 @@ public final class WebUi {
 
     private final RuntimeConfig agent;
     private final Supplier<UiConfig> ui;
+    private final BooleanSupplier aclsEnabled;
     private final UiResponses responses;
     private final Executor blocking;
     private volatile @Nullable CachedSites cached;
 
-    private WebUi(RuntimeConfig agent, Supplier<UiConfig> ui, LiveSettings settings, Executor blocking) {
+    private WebUi(
+            RuntimeConfig agent,
+            Supplier<UiConfig> ui,
+            BooleanSupplier aclsEnabled,
+            LiveSettings settings,
+            Executor blocking) {
         this.agent = agent;
         this.ui = ui;
+        this.aclsEnabled = aclsEnabled;
         this.responses = new UiResponses(settings, blocking);
         this.blocking = blocking;
     }
@@ -58,10 +66,15 @@ public final class WebUi {
      * @param ui supplies the current UI configuration
      */
     public static void register(
-            Routes routes, RuntimeConfig agent, Supplier<UiConfig> ui, LiveSettings settings, Executor blocking) {
+            Routes routes,
+            RuntimeConfig agent,
+            Supplier<UiConfig> ui,
+            BooleanSupplier aclsEnabled,
+            LiveSettings settings,
+            Executor blocking) {
         if (agent.ui().isServed()) {
             String address = agent.ui().address();
-            WebUi webUi = new WebUi(agent, ui, settings, blocking);
+            WebUi webUi = new WebUi(agent, ui, aclsEnabled, settings, blocking);
             routes.uiRoute(address, request -> webUi.response(request, PageAddress.of(request.argumentText())))
                     .uiRoute("/" + ROBOTS, webUi::robots)
                     .home(address);
@@ -80,6 +93,7 @@ public final class WebUi {
         CachedSites last = cached;
         if (last != null
                 && last.config().equals(current)
+                && last.aclsEnabled() == aclsEnabled.getAsBoolean()
                 && last.siteFor(address).isInMemory()) {
             return Reply.of(find(request, address, last.siteFor(address)));
         }
@@ -97,15 +111,17 @@ public final class WebUi {
 
     private CachedSites cached(UiConfig current) throws IOException {
         CachedSites last = cached;
-        if (last == null || !last.config().equals(current)) {
-            last = new CachedSites(current, buildSite(current), new ProviderScripts(current.metricsProviderFiles()));
+        boolean acls = aclsEnabled.getAsBoolean();
+        if (last == null || !last.config().equals(current) || last.aclsEnabled() != acls) {
+            last = new CachedSites(
+                    current, acls, buildSite(current, acls), new ProviderScripts(current.metricsProviderFiles()));
             cached = last;
         }
         return last;
     }
 
-    private Site buildSite(UiConfig current) throws IOException {
-        IndexHtml document = new IndexHtml(agent, current);
+    private Site buildSite(UiConfig current, boolean acls) throws IOException {
+        IndexHtml document = new IndexHtml(agent, current, acls);
         if (current.directory().isEmpty()) {
             return new BuiltInSite(BuiltInFiles.read(FILES), document);
         }

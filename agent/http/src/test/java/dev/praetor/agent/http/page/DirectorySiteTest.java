@@ -3,6 +3,7 @@ package dev.praetor.agent.http.page;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.agent.config.RuntimeConfig;
+import dev.praetor.agent.config.key.AclKeys;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -33,7 +34,7 @@ class DirectorySiteTest {
         Files.writeString(uiDirectory.resolve("guide/index.html"), "guide {{.ContentPath}}");
         Files.createSymbolicLink(uiDirectory.resolve("link"), directory.resolve("secret"));
         RuntimeConfig config = TestPage.config("");
-        site = new DirectorySite(uiDirectory, new IndexHtml(config, config.ui()));
+        site = new DirectorySite(uiDirectory, new IndexHtml(config, config.ui(), config.get(AclKeys.ENABLED)));
     }
 
     private String find(String path) throws IOException {

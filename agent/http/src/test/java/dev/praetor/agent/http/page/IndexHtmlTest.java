@@ -3,6 +3,7 @@ package dev.praetor.agent.http.page;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.agent.config.RuntimeConfig;
+import dev.praetor.agent.config.key.AclKeys;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
@@ -13,7 +14,8 @@ class IndexHtmlTest {
 
     private static String render(String hcl, String html) throws Exception {
         RuntimeConfig config = TestPage.config(hcl);
-        byte[] rendered = new IndexHtml(config, config.ui()).render(html.getBytes(StandardCharsets.UTF_8));
+        byte[] rendered = new IndexHtml(config, config.ui(), config.get(AclKeys.ENABLED))
+                .render(html.getBytes(StandardCharsets.UTF_8));
         return new String(rendered, StandardCharsets.UTF_8);
     }
 
@@ -60,7 +62,7 @@ class IndexHtmlTest {
     void supportsNonUtf8Pages() throws Exception {
         byte[] latin = "é {{.LocalDatacenter}}".getBytes(StandardCharsets.ISO_8859_1);
         RuntimeConfig config = TestPage.config("");
-        assertThat(new IndexHtml(config, config.ui()).render(latin))
+        assertThat(new IndexHtml(config, config.ui(), config.get(AclKeys.ENABLED)).render(latin))
                 .isEqualTo("é dc1".getBytes(StandardCharsets.ISO_8859_1));
     }
 

@@ -5,6 +5,7 @@ import dev.praetor.agent.config.ConfigLoader;
 import dev.praetor.agent.config.ConfigSources;
 import dev.praetor.agent.config.HostAddresses;
 import dev.praetor.agent.config.RuntimeConfig;
+import dev.praetor.agent.config.key.AclKeys;
 import dev.praetor.agent.http.HttpServer;
 import dev.praetor.agent.http.HttpSettings;
 import dev.praetor.agent.http.HttpTimeouts;
@@ -59,7 +60,13 @@ final class TestPage implements AutoCloseable {
                 0);
         Routes routes = new Routes();
         LiveSettings live = new LiveSettings(settings);
-        WebUi.register(routes, startupConfig, () -> startupConfig.ui().reloadedTo(current.ui()), live, blocking);
+        WebUi.register(
+                routes,
+                startupConfig,
+                () -> startupConfig.ui().reloadedTo(current.ui()),
+                () -> startupConfig.get(AclKeys.ENABLED),
+                live,
+                blocking);
         server = new HttpServer(routes, live);
         address = server.bind(new InetSocketAddress("127.0.0.1", 0));
     }
