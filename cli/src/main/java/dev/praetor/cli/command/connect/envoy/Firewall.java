@@ -28,9 +28,8 @@ record Firewall(String namespace) {
             try {
                 installWithIptables(redirection);
             } catch (IOException e) {
-                String advice = String.valueOf(e.getMessage()).contains(Family.IPV6.program)
-                        ? ". To let IPv6 bypass the proxy instead, pass -ipv6=false"
-                        : "";
+                String advice =
+                        redirection.ipv6() ? ". Without ip6tables, pass -ipv6=false to let IPv6 bypass the proxy" : "";
                 throw new IOException(
                         e.getMessage() + "; nftables is not usable: " + nftablesFailure.getMessage() + advice, e);
             }
