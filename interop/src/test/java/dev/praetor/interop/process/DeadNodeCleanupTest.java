@@ -46,8 +46,8 @@ final class DeadNodeCleanupTest {
 
             cluster.agent("killed").kill();
             cluster.agent("suspended").signal("STOP");
-            await().untilAsserted(() ->
-                    assertThat(cluster.get("health/state/critical")).contains("killed", "suspended"));
+            await().untilAsserted(() -> assertThat(cluster.get("health/state/critical?filter=CheckID==serfHealth"))
+                    .contains("killed", "suspended"));
             reload(cluster, "0.3");
             awaitGauge(cluster, 1);
             assertThat(cluster.agent(EnrolledCluster.FIRST).log()).contains("dead node cleanup is paused");
