@@ -1,6 +1,7 @@
 package dev.praetor.state.database;
 
 import dev.praetor.model.catalog.DatabaseReport;
+import dev.praetor.state.table.Names;
 import dev.praetor.state.table.RowCodec;
 
 /**
@@ -28,6 +29,11 @@ record Database(String node, String serviceId, String checkId, String service, D
                     in.string(),
                     new DatabaseReport(in.string(), in.uint64(), in.string()),
                     in.bool()));
+
+    /** Two checks of one instance notice a restart at different times, so their facts can differ. */
+    boolean isSameServer(Database other) {
+        return report.equals(other.report) || (Names.same(node, other.node) && Names.same(serviceId, other.serviceId));
+    }
 
     Database withListed(boolean value) {
         return new Database(node, serviceId, checkId, service, report, value);

@@ -45,7 +45,8 @@ public final class DatabaseArbiter {
             if (request instanceof DeregisterRequest removal
                     && change.before() instanceof HealthCheck check
                     && removal.serviceId().isEmpty()
-                    && Exclusions.isId(removal.checkId())) {
+                    && Exclusions.isId(removal.checkId())
+                    && check.checkId().equals(removal.checkId())) {
                 arbiter.forgetTimeline(check);
             }
             arbiter.notice(change.before());
@@ -60,6 +61,11 @@ public final class DatabaseArbiter {
             return;
         }
         DatabaseArbiter arbiter = new DatabaseArbiter(transaction);
+        // The facts from before a restore stand in for outputs that have none, unless their checks are gone.
+        for (Database known :
+                transaction.table(DATABASES).rows().prefix(new byte[0]).toList()) {
+            arbiter.record(known.node(), known.serviceId(), known.checkId());
+        }
         for (HealthCheck check : transaction
                 .table(CatalogTables.CHECKS)
                 .rows()
@@ -87,7 +93,8 @@ public final class DatabaseArbiter {
     }
 
     private void forgetTimeline(HealthCheck exclusion) {
-        Database database = find(exclusion, exclusion.checkId().substring(Exclusions.PREFIX.length()));
+        Database database = find(
+                exclusion.node(), exclusion.serviceId(), exclusion.checkId().substring(Exclusions.PREFIX.length()));
         if (database != null && database.report().isPrimary()) {
             transaction.remove(
                     DatabaseTables.TIMELINES,
@@ -98,7 +105,7 @@ public final class DatabaseArbiter {
 
     private void notice(@Nullable Object row) {
         if (row instanceof HealthCheck check && check.type().equals(DatabaseReport.CHECK_TYPE)) {
-            record(check);
+            record(check.node(), check.serviceId(), check.checkId());
         }
         if (transaction.table(DATABASES).rows().size() == 0) {
             return;
@@ -115,6 +122,7 @@ public final class DatabaseArbiter {
             CatalogReads.checks(transaction, instance.node(), instance.service().id()).stream()
                     .filter(check -> Exclusions.isId(check.checkId()))
                     .forEach(check -> new CheckStore(transaction).delete(check.node(), check.checkId()));
+            touch(instance.node(), instance.service().id());
             touch(instance.node(), instance.service().proxy().destinationServiceId());
         }
     }
@@ -130,10 +138,9 @@ public final class DatabaseArbiter {
                 .forEach(database -> systems.add(database.report().system()));
     }
 
-    /** @param written any version of a check's row */
-    private void record(HealthCheck written) {
-        Database known = find(written, written.checkId());
-        Database next = current(written, known);
+    private void record(String node, String serviceId, String checkId) {
+        Database known = find(node, serviceId, checkId);
+        Database next = current(CatalogReads.check(transaction, node, checkId), serviceId, known);
         if (known != null && !known.equals(next)) {
             systems.add(known.report().system());
             new ExclusionStore(transaction).set(known, null);
@@ -146,11 +153,10 @@ public final class DatabaseArbiter {
         }
     }
 
-    private @Nullable Database current(HealthCheck written, @Nullable Database known) {
-        HealthCheck check = CatalogReads.check(transaction, written.node(), written.checkId());
+    private static @Nullable Database current(@Nullable HealthCheck check, String serviceId, @Nullable Database known) {
         if (check == null
                 || check.serviceId().isEmpty()
-                || !Names.same(check.serviceId(), written.serviceId())
+                || !Names.same(check.serviceId(), serviceId)
                 || !check.type().equals(DatabaseReport.CHECK_TYPE)) {
             return null;
         }
@@ -167,10 +173,7 @@ public final class DatabaseArbiter {
         return new Database(check.node(), check.serviceId(), check.checkId(), check.serviceName(), report, listed);
     }
 
-    private @Nullable Database find(HealthCheck owner, String checkId) {
-        return transaction
-                .table(DATABASES)
-                .rows()
-                .get(DatabaseTables.databaseKey(owner.node(), owner.serviceId(), checkId));
+    private @Nullable Database find(String node, String serviceId, String checkId) {
+        return transaction.table(DATABASES).rows().get(DatabaseTables.databaseKey(node, serviceId, checkId));
     }
 }

@@ -10,7 +10,7 @@ import dev.praetor.state.table.RowCodec;
 import dev.praetor.state.table.Table;
 import java.util.List;
 
-/** The tables of the {@link DatabaseArbiter}. A restore does not rewind the databases, so it keeps their timelines. */
+/** The tables of the {@link DatabaseArbiter}. A restore does not rewind the databases, so it keeps both. */
 public final class DatabaseTables {
 
     /** The highest timeline that a service has listed for a system, and the index at which it first did. */
@@ -51,7 +51,7 @@ public final class DatabaseTables {
             _ -> 0);
 
     public static final StateModule MODULE = new StateModule(
-            List.of(TableDescriptor.internal(DATABASES), TableDescriptor.preserved(TIMELINES)), List.of());
+            List.of(TableDescriptor.preserved(DATABASES), TableDescriptor.preserved(TIMELINES)), List.of());
 
     private DatabaseTables() {}
 

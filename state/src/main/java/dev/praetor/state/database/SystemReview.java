@@ -4,6 +4,7 @@ import static dev.praetor.state.database.DatabaseTables.DATABASES;
 import static dev.praetor.state.database.DatabaseTables.TIMELINES;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
+import static java.util.stream.Collectors.toSet;
 
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.state.catalog.CatalogReads;
@@ -14,15 +15,15 @@ import dev.praetor.state.table.Names;
 import dev.praetor.state.table.StateReader;
 import dev.praetor.state.table.Transaction;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Decides which servers of one system are excluded, by the rules in the package's design note. */
 record SystemReview(Transaction transaction, String system) {
 
-    /** Beyond this number, the timeline of the oldest promotion is forgotten. */
+    /** Beyond this number, the oldest promotion of a system that is no longer registered is forgotten. */
     static final int MAX_TIMELINES = 4_096;
 
     void run() {
@@ -62,7 +63,7 @@ record SystemReview(Transaction transaction, String system) {
             if (timeline < newest) {
                 reason = "Old primary: it is on timeline " + timeline + ", but a promotion has started timeline "
                         + newest;
-            } else if (chosen != null && !chosen.report().equals(primary.report())) {
+            } else if (chosen != null && !chosen.isSameServer(primary)) {
                 reason = "Second primary: " + chosen.serviceId() + " on node " + chosen.node()
                         + " already accepts writes on timeline " + newest;
             }
@@ -83,13 +84,21 @@ record SystemReview(Transaction transaction, String system) {
             return highest;
         }
         if (known == null && transaction.table(TIMELINES).rows().size() >= MAX_TIMELINES) {
-            List<Timeline> all =
-                    transaction.table(TIMELINES).rows().prefix(new byte[0]).toList();
-            transaction.remove(
-                    TIMELINES, TIMELINES.key(Collections.min(all, Comparator.comparingLong(Timeline::index))));
+            evictTimeline();
         }
         transaction.put(TIMELINES, new Timeline(service, system, timeline, transaction.index()));
         return timeline;
+    }
+
+    /** Spares the registered systems, or a token for any service could bring back the old primary of another. */
+    private void evictTimeline() {
+        Set<List<String>> registered = transaction.table(DATABASES).rows().prefix(new byte[0]).toList().stream()
+                .map(each -> List.of(Names.lower(each.service()), each.report().system()))
+                .collect(toSet());
+        transaction.table(TIMELINES).rows().prefix(new byte[0]).toList().stream()
+                .filter(each -> !registered.contains(List.of(Names.lower(each.service()), each.system())))
+                .min(Comparator.comparingLong(Timeline::index))
+                .ifPresent(oldest -> transaction.remove(TIMELINES, TIMELINES.key(oldest)));
     }
 
     private void reviewReplicas(List<Database> replicas, boolean hasPrimary) {

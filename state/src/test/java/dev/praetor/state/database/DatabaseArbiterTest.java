@@ -1,10 +1,13 @@
 package dev.praetor.state.database;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.build.Seed;
 import dev.praetor.model.catalog.HealthCheck;
+import dev.praetor.model.catalog.HealthCheckBuilder;
 import dev.praetor.model.catalog.NodeService;
+import dev.praetor.model.catalog.NodeServiceBuilder;
 import dev.praetor.model.catalog.NodeServiceCodec;
 import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.feature.Feature;
@@ -18,7 +21,9 @@ import dev.praetor.state.catalog.ServiceInstance;
 import dev.praetor.state.feature.UsedFeatures;
 import dev.praetor.state.machine.StateMachine;
 import dev.praetor.state.modules.MessageType;
+import dev.praetor.state.table.TableVersion;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
@@ -178,16 +183,89 @@ class DatabaseArbiterTest {
     }
 
     @Test
+    void restoreKeepsTheFactsOfAFullPrimary() {
+        primary("a", 1);
+        report("a", "rw", "passing", "no connection slot is free for the check (SQLSTATE 53300)");
+        StateSnapshot backup = machine.snapshot();
+        primary("b", 2);
+        StateMachine restored = new StateMachine();
+        restored.restore(machine.snapshot());
+        restored.replace(machine.index() + 1, withoutDatabases(backup), false);
+        assertThat(listed(restored.snapshot(), "rw")).isEmpty();
+        assertThat(restored.snapshot().table(DatabaseTables.DATABASES).rows().size())
+                .as("the row of b, which the snapshot lacks, is gone")
+                .isOne();
+    }
+
+    @Test
+    void primaryThatHidesItsStateIsNotJudgedByOldFacts() {
+        primary("a", 1);
+        primary("b", 2);
+        fail("b");
+        report("a", "rw", "passing", "Success (primary), but the server hides its replication state");
+        assertThat(listed("rw")).containsExactly("a");
+    }
+
+    @Test
+    void twoChecksOfOneInstanceDoNotTieAfterARestart() {
+        primary("a", 1);
+        HealthCheck direct = CatalogReads.check(machine.snapshot(), "a", "rw");
+        machine.register(
+                "a",
+                HealthCheckBuilder.from(requireNonNull(direct))
+                        .checkId("pooler")
+                        .build());
+        report("a", "rw", "passing", "Success (primary), system 7, timeline 1, started later");
+        assertThat(listed("rw")).containsExactly("a");
+        assertThat(DatabaseArbiter.extraPrimaries(machine.snapshot())).isEmpty();
+    }
+
+    @Test
+    void proxyWithItsOwnCheckStaysExcludedWhenItChanges() {
+        primary("b", 2);
+        NodeService proxy =
+                NodeServiceBuilder.from(proxy("other")).service("rw").build();
+        machine.register(
+                "a",
+                proxy,
+                Machine.check("own", "passing")
+                        .serviceId("proxy")
+                        .type("postgresql")
+                        .output("PostgreSQL a:5432: Success (primary), system 7, timeline 1, started a")
+                        .build());
+        machine.register("a", NodeServiceBuilder.from(proxy).port(1).build());
+        assertThat(listed("rw")).containsExactly("b");
+    }
+
+    @Test
+    void deregisteringAReservedIdMayChangeOtherChecks() {
+        machine.register(
+                "a",
+                Machine.check("_excluded:x", "passing").build(),
+                Machine.check("s", "critical").type("session").build());
+        machine.create(Machine.session("11111111-1111-1111-1111-111111111111", "a")
+                .nodeChecks(List.of("_excluded:x"))
+                .build());
+        machine.deregister("a", "", "_excluded:x");
+        assertThat(CatalogReads.check(machine.snapshot(), "a", "_excluded:x")).isNull();
+    }
+
+    @Test
     void forgetsTheOldestPromotionWhenFull() {
         primary("b", 2);
         machine.deregister("b", "", "");
-        for (int system = 100; system < 100 + SystemReview.MAX_TIMELINES; system++) {
-            report("c", "other", "passing", "Success (primary), system " + system + ", timeline 2, started c");
-        }
-        assertThat(machine.snapshot().table(DatabaseTables.TIMELINES).rows().size())
-                .isEqualTo(SystemReview.MAX_TIMELINES);
+        fillTimelines();
         primary("a", 1);
         assertThat(listed("rw")).containsExactly("a");
+    }
+
+    @Test
+    void anotherServiceCannotEvictTheTimelineOfARegisteredPrimary() {
+        primary("b", 2);
+        fail("b");
+        fillTimelines();
+        primary("a", 1);
+        assertThat(listed("rw")).isEmpty();
     }
 
     @Test
@@ -219,6 +297,21 @@ class DatabaseArbiterTest {
             }
         }
         assertThat(highest).isGreaterThan(100);
+    }
+
+    private void fillTimelines() {
+        for (int system = 100; system < 100 + SystemReview.MAX_TIMELINES; system++) {
+            report("c", "other", "passing", "Success (primary), system " + system + ", timeline 2, started c");
+        }
+        assertThat(machine.snapshot().table(DatabaseTables.TIMELINES).rows().size())
+                .isEqualTo(SystemReview.MAX_TIMELINES);
+    }
+
+    /** A snapshot file has no records for this table. */
+    private static StateSnapshot withoutDatabases(StateSnapshot state) {
+        List<TableVersion<?>> tables = new ArrayList<>(state.tables());
+        tables.set(DatabaseTables.DATABASES.position(), new Machine().snapshot().table(DatabaseTables.DATABASES));
+        return StateSnapshot.of(state.index(), state.offset(), state.floor(), tables);
     }
 
     private void primary(String node, int timeline) {
