@@ -131,6 +131,19 @@ class DeployCommandsTest {
         assertThat(run("catalog instances web -format=json").code()).isEqualTo(1);
     }
 
+    /** Scripts count the lines that end with "passing". */
+    @Test
+    void aTagCannotPoseAsARowInAPipe() {
+        agent.put("/v1/agent/service/register", """
+            {"Name": "web", "Tags": ["passing\\nweb"], "Check": {"TTL": "1h"}}\
+            """);
+
+        assertThat(run("catalog instances web").out()).isEqualTo("""
+            Service  ID   Node  Address    Tags         Health
+            web      web  n1    127.0.0.1  passing web  critical
+            """);
+    }
+
     private void register(String id, String status) {
         agent.put("/v1/agent/service/register", """
             {"ID": "%s", "Name": "web", "Port": 80, "Check": {"TTL": "1h", "Status": "%s"}}\

@@ -13,6 +13,7 @@ import dev.praetor.cli.command.ReportFormat;
 import dev.praetor.cli.command.ScopedRequests;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.format.Table;
+import dev.praetor.cli.terminal.EscapingStream;
 import dev.praetor.cli.terminal.Terminal;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.CheckServiceNodeCodec;
@@ -96,7 +97,7 @@ public final class CatalogInstancesCommand implements Command {
         } else if (rows.isEmpty()) {
             CatalogRequests.reportEmpty("instances", terminal);
         } else {
-            terminal.out().print(table(rows).withCells(terminal::quoteForListing));
+            terminal.out().print(table(rows).withCells(EscapingStream::oneLine));
         }
         return 0;
     }
