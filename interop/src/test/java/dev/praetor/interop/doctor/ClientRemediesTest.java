@@ -186,7 +186,7 @@ final class ClientRemediesTest extends RemedyScenarios {
         removeAsPrinted(
                 "printer",
                 Map.of(
-                        "CONSUL_HTTP_ADDR", "https://" + s1.address("https"),
+                        "CONSUL_HTTP_ADDR", "https://%1$s,https://%1$s".formatted(s1.address("https")),
                         "CONSUL_CACERT", s1.file("ca.pem").toString(),
                         "CONSUL_HTTP_TOKEN_FILE", s1.file("management.token").toString()));
     }

@@ -32,8 +32,8 @@ public interface PraetorClient extends AutoCloseable {
      * {@code CONSUL_CLIENT_CERT}, {@code CONSUL_CLIENT_KEY} and {@code CONSUL_TLS_SERVER_NAME}. The agent does not have
      * to be running yet.
      *
-     * <p>The system property {@code praetor.addresses}, a comma-separated list, overrides {@code CONSUL_HTTP_ADDR}. The
-     * test library sets it to the address of the test server.
+     * <p>The system property {@code praetor.addresses} overrides {@code CONSUL_HTTP_ADDR}. Both take a comma-separated
+     * list. The test library sets the property to the address of the test server.
      *
      * @return the client
      * @throws IllegalArgumentException if a variable is invalid or names an unusable file

@@ -8,7 +8,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -34,25 +33,27 @@ final class Environment {
 
     List<Address> addresses() {
         if (addresses.isBlank()) {
-            return List.of(address());
+            return split(get("CONSUL_HTTP_ADDR").isEmpty() ? "127.0.0.1:8500" : get("CONSUL_HTTP_ADDR"))
+                    .map(each -> parse(withScheme(each), "CONSUL_HTTP_ADDR"))
+                    .toList();
         }
         // The test library reports here that it cannot name one server.
         if (addresses.startsWith("error: ")) {
             throw new IllegalArgumentException(ADDRESSES + " " + addresses);
         }
-        List<Address> parsed = new ArrayList<>();
-        for (String each : addresses.split(",", -1)) {
-            parsed.add(parse(each.strip(), "The system property " + ADDRESSES));
-        }
-        return List.copyOf(parsed);
+        return split(addresses)
+                .map(each -> parse(each, "The system property " + ADDRESSES))
+                .toList();
     }
 
-    private Address address() {
-        String address = get("CONSUL_HTTP_ADDR").isEmpty() ? "127.0.0.1:8500" : get("CONSUL_HTTP_ADDR");
-        if (flag("CONSUL_HTTP_SSL", false) && (address.startsWith("http://") || !address.contains("://"))) {
-            address = "https://" + address.replaceFirst("^http://", "");
-        }
-        return parse(address, "CONSUL_HTTP_ADDR");
+    private static Stream<String> split(String list) {
+        return Stream.of(list.split(",", -1)).map(String::strip);
+    }
+
+    private String withScheme(String address) {
+        return flag("CONSUL_HTTP_SSL", false) && (address.startsWith("http://") || !address.contains("://"))
+                ? "https://" + address.replaceFirst("^http://", "")
+                : address;
     }
 
     private static Address parse(String address, String source) {

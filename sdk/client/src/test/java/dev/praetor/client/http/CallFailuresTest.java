@@ -83,4 +83,13 @@ final class CallFailuresTest {
             assertThat(fixture.server.next().headers()).containsEntry("authorization", "Basic bWU6cHc=");
         }
     }
+
+    @Test
+    void takesSeveralAddressesFromTheEnvironment() throws InterruptedException {
+        Map<String, String> variables = Map.of("CONSUL_HTTP_ADDR", "unix:///nonexistent, " + fixture.server.url());
+        try (PraetorClient client = new ClientBuilder(variables).build()) {
+            client.keys().watch("a");
+            assertThat(fixture.server.next().headers()).containsKey("host");
+        }
+    }
 }

@@ -28,7 +28,7 @@ final class RemoveCommand {
         return "echo \"X-Consul-Token: $(cat \"$CONSUL_HTTP_TOKEN_FILE\" 2>/dev/null || echo \"$CONSUL_HTTP_TOKEN\")\""
                 + " | CURL_CA_BUNDLE=\"${CONSUL_CACERT:-$CURL_CA_BUNDLE}\" curl -X PUT -H @- -d "
                 + ShellWord.of(new String(json.toByteArray(), StandardCharsets.UTF_8))
-                + " \"${CONSUL_HTTP_ADDR:-127.0.0.1:8500}/v1/praetor/remove?dc="
+                + " \"$(echo \"${CONSUL_HTTP_ADDR:-127.0.0.1:8500}\" | cut -d, -f1)/v1/praetor/remove?dc="
                 + URLEncoder.encode(datacenter, StandardCharsets.UTF_8) + "\"";
     }
 }

@@ -34,8 +34,8 @@ class ExplainListingTest {
         ALIVE  | consul | consul | servers register themselves   | agent       | praetor leave
         ALIVE  | consul | web    | re-registers anything         | agent       | praetor services deregister -datacenter=dc2 -node=n1 -id='a b'
         FAILED | node   | web    | not responding                | catalog     | praetor services deregister -datacenter=dc2 -node=n1 -id='a b'
-        FAILED | node   | -      | not responding                | force-leave | `echo "X-Consul-Token: $(cat "$CONSUL_HTTP_TOKEN_FILE" 2>/dev/null || echo "$CONSUL_HTTP_TOKEN")" | CURL_CA_BUNDLE="${CONSUL_CACERT:-$CURL_CA_BUNDLE}" curl -X PUT -H @- -d '{"Node":"n1"}' "${CONSUL_HTTP_ADDR:-127.0.0.1:8500}/v1/praetor/remove?dc=dc2"`
-        LEFT   | node   | -      | about a minute                | catalog     | `echo "X-Consul-Token: $(cat "$CONSUL_HTTP_TOKEN_FILE" 2>/dev/null || echo "$CONSUL_HTTP_TOKEN")" | CURL_CA_BUNDLE="${CONSUL_CACERT:-$CURL_CA_BUNDLE}" curl -X PUT -H @- -d '{"Node":"n1"}' "${CONSUL_HTTP_ADDR:-127.0.0.1:8500}/v1/praetor/remove?dc=dc2"`
+        FAILED | node   | -      | not responding                | force-leave | `echo "X-Consul-Token: $(cat "$CONSUL_HTTP_TOKEN_FILE" 2>/dev/null || echo "$CONSUL_HTTP_TOKEN")" | CURL_CA_BUNDLE="${CONSUL_CACERT:-$CURL_CA_BUNDLE}" curl -X PUT -H @- -d '{"Node":"n1"}' "$(echo "${CONSUL_HTTP_ADDR:-127.0.0.1:8500}" | cut -d, -f1)/v1/praetor/remove?dc=dc2"`
+        LEFT   | node   | -      | about a minute                | catalog     | `echo "X-Consul-Token: $(cat "$CONSUL_HTTP_TOKEN_FILE" 2>/dev/null || echo "$CONSUL_HTTP_TOKEN")" | CURL_CA_BUNDLE="${CONSUL_CACERT:-$CURL_CA_BUNDLE}" curl -X PUT -H @- -d '{"Node":"n1"}' "$(echo "${CONSUL_HTTP_ADDR:-127.0.0.1:8500}" | cut -d, -f1)/v1/praetor/remove?dc=dc2"`
         -      | -      | web    | until a client deregisters it | catalog     | praetor services deregister -datacenter=dc2 -node=n1 -id='a b'
         """)
     void explainsHowToRemoveIt(String status, String role, String service, String reason, String by, String command) {
