@@ -101,7 +101,8 @@ record PostgresProber(Probe check, int outputMaximum, Timers timers, Dialer dial
             return CheckResult.critical(OtherRole.reason(role));
         }
         String report = session.query(PostgresQueries.report(role, check.maxLag()), true);
-        return CheckResult.passing(success + ", " + (report == null ? DatabaseReport.HIDDEN : report));
+        return CheckResult.passing(
+                success + ", " + (report == null ? "but the server hides its replication state" : report));
     }
 
     private static String describe(IOException failure, String password) {

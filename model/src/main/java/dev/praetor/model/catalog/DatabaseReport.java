@@ -16,13 +16,12 @@ public record DatabaseReport(String system, long timeline, String detail) {
 
     public static final String CHECK_TYPE = "postgresql";
     public static final String STREAMING = "streaming";
-    public static final String HIDDEN = "but the server hides its replication state";
 
     /** The web UI and {@link OtherRole} expect the same start. */
     private static final String START = "PostgreSQL ";
 
     private static final Pattern SUCCESS = Pattern.compile(START + "\\S+: Success(?: \\((?:primary|replica)\\)"
-            + "(?:, system (-?[0-9]{1,20}), (?:timeline ([0-9]{1,10}), )?([ -~]{1,64})|, " + HIDDEN + ")?)?");
+            + "(?:, system (-?[0-9]{1,20}), (?:timeline ([0-9]{1,10}), )?([ -~]{1,64}))?)?");
 
     public static @Nullable DatabaseReport in(String output) {
         Matcher match = SUCCESS.matcher(output);
@@ -32,7 +31,7 @@ public record DatabaseReport(String system, long timeline, String detail) {
                 : null;
     }
 
-    /** Whether an output has facts, or is a success that shows that there are none. It must be stored unchanged. */
+    /** Whether an output has facts, or is the plain success of a check without a role. It must be stored unchanged. */
     public static boolean isConclusive(String output) {
         return output.startsWith(START) && SUCCESS.matcher(output).matches();
     }

@@ -5,6 +5,7 @@ import static dev.praetor.state.database.DatabaseTables.DATABASES;
 import dev.praetor.model.catalog.DatabaseReport;
 import dev.praetor.model.catalog.Exclusions;
 import dev.praetor.model.catalog.HealthCheck;
+import dev.praetor.model.catalog.OtherRole;
 import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.request.DeregisterRequest;
 import dev.praetor.state.catalog.CatalogReads;
@@ -157,7 +158,8 @@ public final class DatabaseArbiter {
         if (check == null
                 || check.serviceId().isEmpty()
                 || !Names.same(check.serviceId(), serviceId)
-                || !check.type().equals(DatabaseReport.CHECK_TYPE)) {
+                || !check.type().equals(DatabaseReport.CHECK_TYPE)
+                || (check.isCritical() && OtherRole.isReportedBy(check.output()))) {
             return null;
         }
         DatabaseReport report = known == null || DatabaseReport.isConclusive(check.output())

@@ -28,7 +28,8 @@
  *   <li>A replica that is behind is excluded while another replica is not, and a primary serves under any name.
  * </ul>
  *
- * <p>An output without facts, as from a full server or a restarted agent, leaves the check's last facts in force. Primaries
+ * <p>An output without facts, as from a full server or a restarted agent, leaves the check's last facts in force, until
+ * the database has the other role. Primaries
  * are compared only within a service, so that a token for one service cannot remove the primary of another.
  *
  * <h2>Alternatives</h2>

@@ -9,6 +9,7 @@ import dev.praetor.model.catalog.HealthCheckBuilder;
 import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.catalog.NodeServiceBuilder;
 import dev.praetor.model.catalog.NodeServiceCodec;
+import dev.praetor.model.catalog.OtherRole;
 import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.feature.Feature;
 import dev.praetor.model.wire.JsonMode;
@@ -198,11 +199,15 @@ class DatabaseArbiterTest {
     }
 
     @Test
-    void primaryThatHidesItsStateIsNotJudgedByOldFacts() {
+    void primaryThatHidesItsStateKeepsItsFactsUntilItHasBeenAReplica() {
         primary("a", 1);
         primary("b", 2);
         fail("b");
-        report("a", "rw", "passing", "Success (primary), but the server hides its replication state");
+        String hidden = "Success (primary), but the server hides its replication state";
+        report("a", "rw", "passing", hidden);
+        assertThat(listed("rw")).isEmpty();
+        report("a", "rw", "critical", OtherRole.reason("replica"));
+        report("a", "rw", "passing", hidden);
         assertThat(listed("rw")).containsExactly("a");
     }
 
