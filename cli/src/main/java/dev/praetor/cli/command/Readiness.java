@@ -5,6 +5,7 @@ import dev.praetor.base.go.GoQuote;
 import dev.praetor.cli.terminal.EscapingStream;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.OtherRole;
+import dev.praetor.model.catalog.Suspicions;
 import dev.praetor.model.report.InstanceChecks;
 import java.time.Duration;
 import java.util.HashSet;
@@ -42,8 +43,7 @@ final class Readiness {
         List<HealthCheck> checks = relevant(ofNode);
         List<HealthCheck> failing =
                 checks.stream().filter(check -> !check.isPassing()).toList();
-        failing.forEach(check ->
-                seenFailing.add(check.checkId().substring(check.isSuspicion() ? HealthCheck.SUSPICION.length() : 0)));
+        failing.forEach(check -> seenFailing.add(Suspicions.markedBy(check.checkId())));
         if (!failing.isEmpty()) {
             HealthCheck check = failing.getFirst();
             return EscapingStream.oneLine("check " + GoQuote.quote(check.checkId()) + " is " + check.status()

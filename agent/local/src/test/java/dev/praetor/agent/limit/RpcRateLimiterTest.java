@@ -153,7 +153,7 @@ class RpcRateLimiterTest {
             boolean exempt = name.matches(
                     "(Status|Operator|FederationState)\\..*|Praetor\\.(SupportedFeatures|Server(Status|Settings)|Doctor|LeaderFindings|Recover.*|CompareReplicas|Replica(Report|Hashes)|.*Journal.*|.*Probes|Heartbeat|ReportAgents|ConfirmAgentReports|FindRivalAgent|(Plan|Expect)Restart)");
             boolean writes = name.matches(
-                            "Candidate\\.(Start|Store)|Peering\\.(GenerateToken|Establish|ExchangeSecret)|ClusterCA\\.(Rotate|Confirm)|Join\\.(TokenCreate|Enroll|AgentToken)|ACL\\.OIDC(AuthURL|Callback)|Praetor\\.((Report|Offer)Backups|(Offer|Adopt)Settings|Migration(Run|Back)|Rollback|SyncKeys|CheckSync|Erase(Object)?History|SetExpiringKey|FinishUpgrade|ForceLeave.*)")
+                            "Catalog\\.(MaintenanceSetGuarded|Overdue)|Candidate\\.(Start|Store)|Peering\\.(GenerateToken|Establish|ExchangeSecret)|ClusterCA\\.(Rotate|Confirm)|Join\\.(TokenCreate|Enroll|AgentToken)|ACL\\.OIDC(AuthURL|Callback)|Praetor\\.((Report|Offer)Backups|(Offer|Adopt)Settings|Migration(Run|Back)|Rollback|SyncKeys|CheckSync|Erase(Object)?History|SetExpiringKey|FinishUpgrade|ForceLeave.*)")
                     || !name.equals("Join.Renew")
                             && name.matches(
                                     ".*(Apply|ApplyBatch|VIPs|Sign|SignIntermediate|Set|Delete|Clone|BootstrapTokens|Login|Logout|egister|Remove|RemovalDone|Update|Fire|Renew|InitialConfiguration)");
