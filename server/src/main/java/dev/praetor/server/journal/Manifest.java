@@ -26,7 +26,9 @@ final class Manifest {
         }
 
         boolean covers(HistoryRecord record) {
-            return record.kind() == kind && record.index() <= through && names.matches(record.name());
+            return record.kind() == kind
+                    && record.index() <= through
+                    && Selection.of(names, kind).matcher().test(record);
         }
     }
 

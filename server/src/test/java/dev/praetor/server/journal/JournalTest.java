@@ -151,12 +151,12 @@ class JournalTest {
     }
 
     @Test
-    void erasesAConfigEntryFromTheDisk() throws RocksDBException {
+    void erasesAConfigEntryFromTheDiskWhateverTheCaseOfItsName() throws RocksDBException {
         try (JournalFixture fixture = new JournalFixture(SMALL_SEGMENTS, directory)) {
             fixture.put("service-defaults/web", "kept-value");
             ServiceConfigEntry entry = new ServiceConfigEntryBuilder()
                     .kind("service-defaults")
-                    .name("web")
+                    .name("Web")
                     .meta(Map.of("key", "leaked-value"))
                     .build();
             fixture.apply(MessageType.CONFIG_ENTRY, new ConfigEntryRequest("", "upsert", entry, new WriteRequest("")));
@@ -164,7 +164,11 @@ class JournalTest {
             fixture.journal().beforeSnapshot();
             fixture.apply(
                     HistoryStateModule.ERASE_OBJECT_HISTORY,
-                    new EraseRequest("", "config", NameFilter.ALL, new WriteRequest("")));
+                    new EraseRequest(
+                            "",
+                            "config",
+                            new NameFilter(Bytes.of("service-defaults/wEB"), false),
+                            new WriteRequest("")));
         }
         assertThat(storedValues()).contains("kept-value").doesNotContain("leaked-value");
     }
