@@ -70,6 +70,8 @@ final class DestructiveRequestsTest {
         txn                | [{"KV": {"Verb": "set", "Key": "apple", "Index": 1}}]        | ignores Index
         txn                | [{"KV": {"Verb": "delete", "Key": "apple", "Index": 1}}]     | ignores Index
         txn                | [{"KV": {"Verb": "delete", "Key": "apple", "Session": "s"}}] | ignores Session
+        txn                | [{"KV": {"Verb": "delete", "Key": "apple"}, "Node": {"Verb": "cas"}}] | several types
+        txn                | [{"Node": {"Verb": "delete", "Node": {"Node": "db1"}}, "Check": {"Verb": "set"}}] | several types
         session/create     | {"TLL": "10s"}                                               | "TLL"
         session/create     | {"TTL": "10s", "lock_delay": 60}                             | "lock_delay"
         """)
@@ -90,6 +92,7 @@ final class DestructiveRequestsTest {
         catalog/deregister                    | {"Node": "db2", "Datacenter": "", "ServiceID": "", "CheckID": ""}
         catalog/deregister                    | {"Node": "db2", "ServiceID": null}
         session/create                        | {"ttl": "10s", "Namespace": "default", "CreateIndex": 0, "Owner": null}
+        txn                                   | [{"KV": {"Verb": "set", "Key": "k"}, "Node": null, "Service": {}, "Check": null}]
         agent/service/register?dc=dc2         | {"Name": "reads-from-dc2"}
         agent/maintenance?enable=false&dc=dc1 | ``
         """)

@@ -8,13 +8,15 @@ import dev.praetor.model.txn.TxnNodeOp;
 import dev.praetor.model.txn.TxnOp;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The non-empty operations of a transaction.
  *
- * @param list the operations in order; if one names two types, only the first is kept
+ * @param list the operations in order; if one names several types, only the first is kept
  * @param readOnly whether the transaction is read-only
  */
 record Operations(List<TxnOp> list, boolean readOnly) {
@@ -36,6 +38,7 @@ record Operations(List<TxnOp> list, boolean readOnly) {
     }
 
     private static @Nullable TxnOp normalize(TxnOp raw, String datacenter) {
+        rejectDroppedWrites(raw);
         if (raw.kv() != null) {
             rejectIgnoredConditions(raw.kv());
             return new TxnOp(raw.kv(), null, null, null, null);
@@ -47,6 +50,23 @@ record Operations(List<TxnOp> list, boolean readOnly) {
             return new TxnOp(null, null, raw.service(), null, null);
         }
         return raw.check() == null ? null : new TxnOp(null, null, null, raw.check(), null);
+    }
+
+    /** Only an operation's first type runs. Another one that is empty or only reads is dropped, as in Consul. */
+    private static void rejectDroppedWrites(TxnOp raw) {
+        if (Stream.of(
+                        raw.kv() == null ? null : raw.kv().verb(),
+                        raw.node() == null ? null : raw.node().verb(),
+                        raw.service() == null ? null : raw.service().verb(),
+                        raw.check() == null ? null : raw.check().verb())
+                .filter(Objects::nonNull)
+                .skip(1)
+                .anyMatch(verb -> !verb.isEmpty() && !verb.equals("get"))) {
+            throw new HttpError(
+                    400,
+                    "An operation names several types, so nothing was written. Put each of KV, Node, Service and Check"
+                            + " in an operation of its own");
+        }
     }
 
     /** A caller that passes a condition relies on it. */
