@@ -5,6 +5,7 @@ import dev.praetor.base.process.Programs;
 import dev.praetor.cli.command.connect.envoy.Redirection.Family;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,16 +15,40 @@ import org.jspecify.annotations.Nullable;
  * @param namespace the path of the namespace, or empty for this process's
  */
 record Firewall(String namespace) {
+    private static final String LOOPBACK = "0".repeat(31) + "1";
 
-    /** Any address counts, because neighbors can reach a link-local one, and a global one can appear later. */
     boolean hasIpv6() {
         String addresses = tryRun("cat", "/proc/net/if_inet6");
-        return addresses != null && !addresses.isBlank();
+        return addresses != null && hasIpv6(addresses, this::canRedirectIpv6);
+    }
+
+    /**
+     * Any address counts, because neighbors can reach a link-local one, and a global one can appear later. Nothing can
+     * bypass the proxy through {@code ::1}, so that address alone is no reason to fail without ip6tables.
+     *
+     * @param addresses the content of {@code /proc/net/if_inet6}
+     */
+    static boolean hasIpv6(String addresses, BooleanSupplier canRedirect) {
+        return addresses.lines().anyMatch(line -> !line.startsWith(LOOPBACK))
+                || (!addresses.isEmpty() && canRedirect.getAsBoolean());
+    }
+
+    private boolean canRedirectIpv6() {
+        try {
+            probeNftables();
+            return true;
+        } catch (IOException unusable) {
+            return tryRun(Family.IPV6.program, "-t", "nat", "-S") != null;
+        }
+    }
+
+    private void probeNftables() throws IOException {
+        run(NftablesRules.PROBE, "nft", "-c", "-f", "-");
     }
 
     void install(Redirection redirection) throws IOException {
         try {
-            run(NftablesRules.PROBE, "nft", "-c", "-f", "-");
+            probeNftables();
         } catch (IOException nftablesFailure) {
             try {
                 installWithIptables(redirection);

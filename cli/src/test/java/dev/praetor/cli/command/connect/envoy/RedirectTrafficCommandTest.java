@@ -114,6 +114,17 @@ class RedirectTrafficCommandTest {
         assertThat(script.contains("meta nfproto ipv6 return")).isNotEqualTo(redirected);
     }
 
+    @Test
+    void needsNoIp6tablesForLoopbackAlone() {
+        String loopback = "00000000000000000000000000000001 01 80 10 80       lo\n";
+        String linkLocal = "fe800000000000000000000000000001 02 40 20 80     eth0\n";
+
+        assertThat(Firewall.hasIpv6(loopback, () -> false)).isFalse();
+        assertThat(Firewall.hasIpv6(loopback, () -> true)).isTrue();
+        assertThat(Firewall.hasIpv6(loopback + linkLocal, () -> false)).isTrue();
+        assertThat(Firewall.hasIpv6("", () -> true)).isFalse();
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
