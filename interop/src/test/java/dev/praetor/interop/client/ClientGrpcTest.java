@@ -37,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests gRPC channels that discover their servers through the Java client. */
 @Tag("slow")
+@Tag("soak")
 final class ClientGrpcTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests how a service is deregistered when the application process exits or is killed. */
 @Tag("slow")
+@Tag("soak")
 final class ClientProcessTest {
 
     @TempDir

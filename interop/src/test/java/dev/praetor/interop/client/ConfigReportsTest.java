@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests config reports over HTTP and through the Java client. */
 @Tag("slow")
+@Tag("soak")
 final class ConfigReportsTest {
 
     private static final String PATH = "/v1/praetor/config-reports";

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the client and the test server from a Java 17 application, where the server runs in a separate process. */
 @Tag("slow")
+@Tag("soak")
 final class OlderJavaTest {
 
     private static final Path INSTALLED = Path.of("/usr/lib/jvm");

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Hangs and damages the disks of three servers. The scenarios share the cluster, so their order matters. */
 @Tag("slow")
+@Tag("soak")
 final class DiskDoctorTest {
     private static final long SLOW_MICROS = 1_000_000;
 

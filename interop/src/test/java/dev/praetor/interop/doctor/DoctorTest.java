@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The scenarios that need several agents. Those of one test share a cluster, so their order matters. */
 @Tag("slow")
+@Tag("soak")
 final class DoctorTest {
     private final List<Node> nodes = new ArrayList<>();
 

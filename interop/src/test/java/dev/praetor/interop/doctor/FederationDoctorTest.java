@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The scenarios of two federated datacenters, with the series that the alerts read. They share the servers, so their order matters. */
 @Tag("slow")
+@Tag("soak")
 final class FederationDoctorTest {
     private static final String READS =
             "acl = \"write\" service_prefix \"\" { policy = \"read\", intentions = \"read\" }";

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A server's snapshot has a wrong value and valid checksums, so only a comparison can find the damage. */
 @Tag("slow")
+@Tag("soak")
 final class ReplicaDoctorTest {
     private static final String RIGHT = "the right value";
     private static final String WRONG = "the wrong value";

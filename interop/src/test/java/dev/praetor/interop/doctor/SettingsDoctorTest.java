@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Follows the cluster's settings through a new server, {@code reload -adopt} and a restore. */
 @Tag("slow")
+@Tag("soak")
 final class SettingsDoctorTest {
 
     private static final String EXCLUSIONS = "history { exclude_prefixes = [\"private/\"] }\n";

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code status}, the web UI's endpoint and {@code doctor} give the same verdict. */
 @Tag("slow")
+@Tag("soak")
 final class VerdictAgreementTest {
     private static final String MISSING = "1 server is missing";
     private static final String PASSING = "All checks are passing";

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Maintains, destroys and restores a cluster while applications use it. The steps are in {@code lifecycle/lifecycle.md}. */
 @Tag("slow")
+@Tag("soak")
 final class LifecycleTest {
 
     @Test

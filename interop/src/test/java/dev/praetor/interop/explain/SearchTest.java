@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that search results are filtered by the token's permissions, both on a server and through a client agent. */
 @Tag("slow")
+@Tag("soak")
 final class SearchTest {
 
     private static final String AS_ROOT = DefaultDenyAgents.AS_ROOT;

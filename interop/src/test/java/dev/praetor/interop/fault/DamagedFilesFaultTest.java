@@ -38,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code -Dpraetor.soak} runs all cases, and {@code -Dpraetor.damage=REGEX} selects some.
  */
 @Tag("slow")
+@Tag("soak")
 final class DamagedFilesFaultTest {
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final Set<String> MANUAL_REPAIR = Set.of("node-id", "serf/local.keyring", "serf/remote.keyring");

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * acknowledged write.
  */
 @Tag("slow")
+@Tag("soak")
 final class DamagedLogFaultTest {
 
     private static final int KEYS = 300;

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @LongRun
 @Tag("slow")
+@Tag("soak")
 final class MinorityFaultTest {
 
     @TempDir

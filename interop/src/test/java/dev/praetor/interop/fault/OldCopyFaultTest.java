@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Restores the first server from a copy that predates the others, and starts it before them. */
 @Tag("slow")
+@Tag("soak")
 final class OldCopyFaultTest {
     private static final Duration LIMIT = Duration.ofMinutes(2);
 

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @LongRun
 @Tag("slow")
+@Tag("soak")
 final class TwoDatacentersFaultTest {
 
     @TempDir

@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Fills the state and several memory pools of a server with a small heap at the same time. */
 @Tag("slow")
+@Tag("soak")
 class FullPoolsTest {
 
     private static final String SHARED_LIMIT = "the part of the heap that all memory pools share";

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code -Dpraetor.growth.restart=N} restarts the server after every N cases.
  */
 @Tag("slow")
+@Tag("soak")
 class GrowthTest {
 
     private static final long SEED = Seed.VALUE;

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Routine operations must not change what applications see. docs/internals/writing-tests.md lists the properties. */
 @Tag("slow")
+@Tag("soak")
 final class OperationSequencesTest {
 
     private static final int GATE_SEEDS = 2;

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the build's generator of the third-party notices and the SBOM. */
 @Tag("slow")
+@Tag("soak")
 final class NoticesTest {
 
     @TempDir

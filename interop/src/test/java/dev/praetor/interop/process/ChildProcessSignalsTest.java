@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that the agent and CLI commands survive whatever their child processes do with signals and terminals. */
 @Tag("slow")
+@Tag("soak")
 final class ChildProcessSignalsTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -36,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * streaming backend (wire-grpc.md section 5.4). The Consul cases need {@code CONSUL_BINARY}.
  */
 @Tag("slow")
+@Tag("soak")
 final class ClientStreamsTest {
 
     /** The implementations of the client agent and the server, in that order. */

@@ -29,6 +29,7 @@ import org.xbill.DNS.Type;
  * probes, so {@code CheckScheduleTest} checks their schedule with a manual clock.
  */
 @Tag("slow")
+@Tag("soak")
 final class DeadInstancesTest {
 
     private static final int SERVICES = 200;

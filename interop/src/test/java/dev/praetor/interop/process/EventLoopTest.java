@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * flight recorder traces the methods that do such work, and reports the thread of each call.
  */
 @Tag("slow")
+@Tag("soak")
 final class EventLoopTest {
 
     private static final int KEYS = 10_000;

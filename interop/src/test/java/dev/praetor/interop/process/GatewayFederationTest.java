@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests WAN federation through mesh gateways, between Praetor datacenters and with real Consul. */
 @Tag("slow")
+@Tag("soak")
 final class GatewayFederationTest {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Checks flap damping and the protect threshold through a server and a client agent. */
 @Tag("slow")
+@Tag("soak")
 final class HealthPoliciesTest {
     private static final String PASSING = "/v1/health/service/web?passing";
     private static final String PROTECTED = "X-Praetor-Protected";

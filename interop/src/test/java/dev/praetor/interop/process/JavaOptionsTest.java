@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that {@code PRAETOR_JAVA_OPTIONS} takes precedence over the launcher's JVM options and startup cache. */
 @Tag("slow")
+@Tag("soak")
 final class JavaOptionsTest {
 
     @TempDir

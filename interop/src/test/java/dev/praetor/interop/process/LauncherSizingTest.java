@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The JVM options that the launcher derives from an agent's role and limits. */
 @Tag("slow")
+@Tag("soak")
 final class LauncherSizingTest {
 
     private static final String C1_ONLY = "-XX:TieredStopAtLevel=1";

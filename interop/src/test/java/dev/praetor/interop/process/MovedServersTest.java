@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * by node ID.
  */
 @Tag("slow")
+@Tag("soak")
 final class MovedServersTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);

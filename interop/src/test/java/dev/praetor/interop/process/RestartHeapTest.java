@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Servers with a heap of 128 MiB recover a state that fits only once, from a log that is larger than the heap. */
 @Tag("slow")
+@Tag("soak")
 final class RestartHeapTest {
     private static final int KEYS = 120;
 

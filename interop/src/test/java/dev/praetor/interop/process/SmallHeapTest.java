@@ -43,6 +43,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * tokens. The tests share one agent.
  */
 @Tag("slow")
+@Tag("soak")
 final class SmallHeapTest {
 
     private static final String ROOT = "11111111-2222-4333-8444-555555555555";

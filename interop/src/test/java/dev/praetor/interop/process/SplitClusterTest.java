@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * docs/operate/failures/split-cluster.md#servers-belong-to-different-raft-clusters.
  */
 @Tag("slow")
+@Tag("soak")
 final class SplitClusterTest {
 
     private static final String HEADER = "X-Praetor-Raft-Clusters";

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the different ways to start the binary. */
 @Tag("slow")
+@Tag("soak")
 final class StartTest {
 
     private static final String CACHED_TLS_CLASS = "dev.praetor.cli.client.P256Signature source: shared objects file";

@@ -37,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that the agent reports its state to the service manager (sd_notify(3); docs/operate/setup/systemd.md). */
 @Tag("slow")
+@Tag("soak")
 final class SystemdTest {
 
     @TempDir

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A real Vault fails over while another application uses all the room that it can get. Needs {@code VAULT_BINARY}. */
 @Tag("slow")
+@Tag("soak")
 final class VaultInFullStoreTest {
 
     private static final ObjectMapper JSON = new ObjectMapper();

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the mechanisms that make a server fast from its first request. {@code bench} measures the actual speed. */
 @Tag("slow")
+@Tag("soak")
 final class WarmStartTest {
 
     @TempDir

@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * change until the operation is over, so it always happens during the rollout.
  */
 @Tag("slow")
+@Tag("soak")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class DisturbedRolloutTest {
 

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the CI job of docs/develop/configuration.md, with the guide's tokens, through a client agent. */
 @Tag("slow")
+@Tag("soak")
 final class GuideJobTest {
 
     @TempDir

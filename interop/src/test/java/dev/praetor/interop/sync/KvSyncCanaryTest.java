@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code kv sync -canary} with a narrow token. The test plays two instances, through the HTTP API. */
 @Tag("slow")
+@Tag("soak")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class KvSyncCanaryTest {
 

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code kv sync} against a cluster without the sync endpoint. */
 @Tag("slow")
+@Tag("soak")
 final class KvSyncFallbackTest {
 
     @TempDir

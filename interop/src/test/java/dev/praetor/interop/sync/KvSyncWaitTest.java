@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code kv sync -wait} with a narrow token. The test plays the instances, through the HTTP API. */
 @Tag("slow")
+@Tag("soak")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class KvSyncWaitTest {
 

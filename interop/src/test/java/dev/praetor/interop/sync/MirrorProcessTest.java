@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The cases of {@code kv mirror} that need a process of its own: signals, the lock, the umask and a failing disk. */
 @Tag("slow")
+@Tag("soak")
 final class MirrorProcessTest {
 
     private static final String FUNCTIONS = """

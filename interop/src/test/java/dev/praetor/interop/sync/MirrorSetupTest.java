@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The instance that {@code mirror/setup} chooses, and its wait for the first report. */
 @Tag("slow")
+@Tag("soak")
 final class MirrorSetupTest {
 
     private static final String SETUP = "/usr/lib/praetor/mirror/setup nginx edge ";

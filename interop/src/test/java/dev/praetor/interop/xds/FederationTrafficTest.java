@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Federates two datacenters through real mesh gateways, and sends RPCs and mesh traffic in both directions. */
 @Tag("slow")
+@Tag("soak")
 final class FederationTrafficTest {
 
     private static final String LOOPBACK =

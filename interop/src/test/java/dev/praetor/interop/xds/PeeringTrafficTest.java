@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Sends HTTP and TCP traffic between two peered clusters, whose servers also connect through the mesh gateways. */
 @Tag("slow")
+@Tag("soak")
 final class PeeringTrafficTest {
 
     private static final String ACLS = """

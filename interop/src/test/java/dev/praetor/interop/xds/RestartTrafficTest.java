@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Restarts a client agent or a sidecar while it carries traffic. */
 @Tag("slow")
+@Tag("soak")
 final class RestartTrafficTest {
 
     private static final List<String> PROXIES = List.of("web-sidecar-proxy", "terminating-gateway", "ingress-gateway");
