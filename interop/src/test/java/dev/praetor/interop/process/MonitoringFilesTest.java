@@ -28,9 +28,10 @@ final class MonitoringFilesTest {
     private static final String TELEMETRY =
             "-hcl=telemetry { prometheus_retention_time = \"10m\", disable_hostname = true }";
 
-    /** These have a series only with a feature or a failure. The tests of {@code doctor} find each on a running server. */
+    /** These have a series only with a feature or a failure. The tests of {@code doctor} and of the alert rules find each. */
     private static final Set<String> CONDITIONAL = Set.of(
             "consul_praetor_replica_differs",
+            "consul_praetor_service_extra_primaries",
             "consul_praetor_federation_servers",
             "consul_praetor_replication_failing",
             "consul_praetor_peering_broken",
