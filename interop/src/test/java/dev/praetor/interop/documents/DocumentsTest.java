@@ -10,6 +10,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs the commands in the documentation and checks that they produce the output shown. */
 @Tag("slow")
+@Tag("soak")
 final class DocumentsTest {
 
     static List<ManualRun> runs() {

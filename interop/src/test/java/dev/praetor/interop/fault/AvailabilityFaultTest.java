@@ -37,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Checks the promise of {@code docs/operate/failures/failure-modes.md}, with default settings. */
 @LongRun
 @Tag("slow")
+@Tag("soak")
 final class AvailabilityFaultTest {
 
     private static final List<String> USUAL = List.of(
@@ -88,7 +89,6 @@ final class AvailabilityFaultTest {
     }
 
     @Test
-    @Tag("soak")
     void everyWayInMakesProgressDuringTheSameOutages() throws IOException {
         String envoy = EnvoyBinary.path();
         List<String> faults =

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests a single durable server under the listed faults, or with {@code -Dpraetor.soak} under all that apply. */
 @LongRun
 @Tag("slow")
+@Tag("soak")
 final class OneServerFaultTest {
 
     private static final int DISK_MEGABYTES = 128;

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Recovers from lost quorum, and lets the lost servers return together. */
 @Tag("slow")
+@Tag("soak")
 final class RecoveryFaultTest {
     private static final String ROOT = "6f1e7a52-3a0e-4d0c-9d55-0f2b1c7e8a11";
     private static final String RECOVER = "/v1/praetor/recover?token=" + ROOT;

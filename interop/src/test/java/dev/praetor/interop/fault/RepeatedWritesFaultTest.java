@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Kills and freezes one server at a time, while clients write through both kinds of client agent. */
 @LongRun
 @Tag("slow")
+@Tag("soak")
 final class RepeatedWritesFaultTest {
 
     /** A loaded machine can take any time for an election, and that must not fail a request. */
