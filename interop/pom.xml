@@ -9,7 +9,7 @@
   </parent>
   <artifactId>praetor-interop</artifactId>
   <properties>
-    <test.processes>5</test.processes>
+    <test.processes>3</test.processes>
     <test.transcript.processes>2</test.transcript.processes>
     <test.chosen>false</test.chosen>
   </properties>
