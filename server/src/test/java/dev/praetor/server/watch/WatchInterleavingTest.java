@@ -33,13 +33,20 @@ import java.util.function.Consumer;
 import org.jetbrains.lincheck.Lincheck;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** Explores thread interleavings in the watch engine with Lincheck's model checker, which cannot run AssertJ. */
+/**
+ * Explores thread interleavings in the watch engine with Lincheck's model checker, which cannot run AssertJ.
+ *
+ * <p>Lincheck reports a hang if one run takes 30 seconds, including the instrumentation of classes, and that limit cannot
+ * be raised. So this test needs the machine to itself: {@code .ci/soak interleavings} runs it alone.
+ */
 @Tag("slow")
+@EnabledIfSystemProperty(named = "praetor.interleavings", matches = "\\d+")
 class WatchInterleavingTest {
 
-    /** Enough to find a wake-up that is lost during registration; 100 are not. */
-    private static final int INTERLEAVINGS = Integer.getInteger("praetor.interleavings", 400);
+    /** 400 are enough to find a wake-up that is lost during registration; 100 are not. */
+    private static final int INTERLEAVINGS = Integer.getInteger("praetor.interleavings");
 
     private static final Bytes KEY = Bytes.of("k");
 
