@@ -47,28 +47,29 @@ public final class TabbedText {
     }
 
     private static void write(List<List<byte[]>> block, ByteArrayOutputStream out) {
+        // The columns that continue from the previous line. Each is measured once, in its first line.
+        List<Integer> widths = new ArrayList<>();
         for (int row = 0; row < block.size(); row++) {
             if (row > 0) {
                 out.write('\n');
             }
             List<byte[]> cells = block.get(row);
-            for (int column = 0; column < cells.size(); column++) {
+            int columns = cells.size() - 1;
+            widths.subList(Math.min(columns, widths.size()), widths.size()).clear();
+            for (int column = 0; column < columns; column++) {
+                if (column == widths.size()) {
+                    widths.add(width(block, row, column));
+                }
                 byte[] cell = cells.get(column);
                 out.writeBytes(cell);
-                if (column < cells.size() - 1) {
-                    int padding = width(block, row, column) - width(cell);
-                    out.writeBytes(" ".repeat(padding).getBytes(StandardCharsets.UTF_8));
-                }
+                out.writeBytes(" ".repeat(widths.get(column) - width(cell)).getBytes(StandardCharsets.UTF_8));
             }
+            out.writeBytes(cells.getLast());
         }
     }
 
-    /** Returns the width of a column within the block of adjacent lines that have it. */
-    private static int width(List<List<byte[]>> block, int row, int column) {
-        int first = row;
-        while (first > 0 && block.get(first - 1).size() - 1 > column) {
-            first--;
-        }
+    /** Returns the width of a column that starts in the row {@code first}. */
+    private static int width(List<List<byte[]>> block, int first, int column) {
         int width = 0;
         for (int at = first; at < block.size() && block.get(at).size() - 1 > column; at++) {
             width = Math.max(width, width(block.get(at).get(column)) + GAP);
