@@ -121,7 +121,7 @@ public final class CatalogMethods {
             MaintenanceRequestCodec.INSTANCE,
             MaintenanceReplyCodec.INSTANCE);
 
-    /** {@link #MAINTENANCE_SET} with a minimum of passing instances. Older servers would ignore that field. */
+    /** {@link #MAINTENANCE_SET} with a condition, which older servers would ignore. */
     public static final Method<MaintenanceRequest, MaintenanceReply> MAINTENANCE_SET_GUARDED = new Method<>(
             "Catalog.MaintenanceSetGuarded",
             PermissionRules.of(check(NODE, WRITE), check(SERVICE, WRITE)),

@@ -95,7 +95,7 @@ final class ServerModules {
                 new AclModule(),
                 new ConfigModule(gateways::statusWritten, extensions.proxyImpact()),
                 new RemovalModule(),
-                new MaintenanceModule(maintenance),
+                new MaintenanceModule(maintenance, probes::ageOf),
                 new ReportModule(),
                 new CandidateModule(),
                 new KvModule(sessions.lockDelays(), deletionBackup::on),

@@ -351,7 +351,8 @@ public final class LocalComponents implements AutoCloseable {
         }
         registrar.start(stored, definitions.services(), definitions.checks(), results, clock.wallMillis() / 1000);
         warnAbout(definitions.services(), definitions.checks());
-        antiEntropy.start(stored.sentTags(), registrar::deregisterService, registrar::applyMaintenance);
+        antiEntropy.start(
+                stored.sentTags(), registrar::deregisterService, registrar::applyMaintenance, registrar::passedWithin);
         centralConfig.start();
         criticalServices.start();
     }

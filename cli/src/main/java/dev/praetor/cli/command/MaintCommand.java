@@ -55,7 +55,7 @@ public final class MaintCommand implements Command {
     private final Setting<Duration> wait = commandFlags.duration(
             "wait",
             Duration.ZERO,
-            "With -disable, first waits this long for the checks to pass. If they do not, the command fails and the"
+            "With -disable, first waits this long for a new success of each check. Otherwise, the command fails and the"
                     + " drain stays.");
     private final ReportFormat format = ReportFormat.extension(commandFlags);
     private final ScopedRequests requests = ScopedRequests.forAgent(commandFlags);
@@ -125,15 +125,23 @@ public final class MaintCommand implements Command {
         return service.isGiven() && service.get().isEmpty() ? "-service must not be empty" : "";
     }
 
-    /** Keeps the drain until the checks pass, so that a broken release never gets traffic. */
+    /** Keeps the drain until the checks pass and have succeeded again, so that a broken release never gets traffic. */
     private int disableWhenPassing(ConsulClient agent, Terminal terminal) {
         String outcome = "Nothing was changed.";
         try (SleepingTimers timers = new SleepingTimers("maint")) {
             String name = node.isGiven() ? node.get() : AgentName.ofInstance(agent, service.get(), terminal);
             PassingWait passing = new PassingWait(agent, timers, datacenter.get(), name, service.get());
-            passing.untilReady(wait.get());
+            AgentResponse response;
+            do {
+                passing.untilReady(wait.get());
+                try {
+                    response = put(agent, passing.elapsed(), terminal);
+                } catch (ClientException e) {
+                    return failRemotely(e, terminal);
+                }
+            } while (response.status() == 409 && passing.pauseBeforeRetry(wait.get()));
             outcome = "Maintenance mode has ended.";
-            int code = change(agent, terminal);
+            int code = report(response, terminal);
             if (code == 0) {
                 passing.untilPassing(wait.get());
             }
@@ -169,20 +177,41 @@ public final class MaintCommand implements Command {
     }
 
     private int changeRemotely(ConsulClient agent, Terminal terminal) {
+        try {
+            return report(put(agent, null, terminal), terminal);
+        } catch (ClientException e) {
+            return failRemotely(e, terminal);
+        }
+    }
+
+    private AgentResponse put(ConsulClient agent, @Nullable Duration passedWithin, Terminal terminal)
+            throws ClientException {
         Map<String, Object> body =
                 new TreeMap<>(Map.of("ServiceID", service.get(), "Enable", enable.get(), "Reason", reason.get()));
         body.put("Node", node.isGiven() ? node.get() : MaintenanceRequest.OWN_NODE);
         if (minPassing.get() > 0) {
             body.put("MinPassing", minPassing.get());
         }
+        if (passedWithin != null) {
+            body.put("PassedWithin", passedWithin.toNanos());
+        }
+        return putInterruptibly(agent, JsonWriter.encode(body, Codecs.ANY), terminal);
+    }
+
+    private int failRemotely(ClientException failure, Terminal terminal) {
+        return terminal.fail(errorPrefix() + failure.getMessage() + (mayHaveApplied(failure) ? UNKNOWN_OUTCOME : ""));
+    }
+
+    private int report(AgentResponse response, Terminal terminal) {
         String note;
         try {
-            AgentResponse response = putInterruptibly(agent, JsonWriter.encode(body, Codecs.ANY), terminal);
             // Agents add this header to every response of a known endpoint.
             boolean unknownPath =
                     response.status() == 404 && !response.headers().containsKey("x-consul-default-acl-policy");
-            if (unknownPath || (response.status() == 400 && response.text().contains("unknown field \"MinPassing\""))) {
-                String feature = minPassing.get() > 0 ? "min-passing" : "remote-maintenance";
+            if (unknownPath || (response.status() == 400 && response.text().contains("unknown field"))) {
+                String feature = minPassing.get() > 0
+                        ? "min-passing"
+                        : wait.isGiven() ? "maintenance-wait" : "remote-maintenance";
                 return terminal.fail(
                         errorPrefix() + PraetorFeatures.unsupported(feature).getMessage());
             }
@@ -191,7 +220,7 @@ public final class MaintCommand implements Command {
             }
             note = Fields.text(response.object(), "Note");
         } catch (ClientException e) {
-            return terminal.fail(errorPrefix() + e.getMessage() + (mayHaveApplied(e) ? UNKNOWN_OUTCOME : ""));
+            return failRemotely(e, terminal);
         }
         String where = (service.get().isEmpty() ? " for " : " on node ") + GoQuote.quote(node.get());
         terminal.out().println(confirmation() + (node.isGiven() ? where : ""));

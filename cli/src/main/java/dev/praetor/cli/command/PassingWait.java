@@ -9,9 +9,11 @@ import dev.praetor.cli.client.AgentResponse;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ConsulClient;
 import dev.praetor.cli.client.Target;
+import dev.praetor.cli.terminal.EscapingStream;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.NodeInfo;
 import dev.praetor.model.catalog.NodeInfoCodec;
+import dev.praetor.model.maintenance.AwaitedChecks;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Collections;
@@ -22,12 +24,15 @@ import org.jspecify.annotations.Nullable;
 final class PassingWait {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+
+    /** An attempt costs the cluster a gossip event, so the pause grows to this. */
+    private static final Duration MAX_RETRY_PAUSE = Duration.ofSeconds(3);
+
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(10);
 
     private final ConsulClient agent;
     private final Target node;
     private final String serviceId;
-    private final Readiness readiness;
     private final long start = System.nanoTime();
 
     /** @param serviceId empty for the whole node */
@@ -35,7 +40,6 @@ final class PassingWait {
         this.agent = agent.withTimeout(timers, READ_TIMEOUT);
         this.node = new Target("/v1/internal/ui/node/", node).withIfSet("dc", datacenter);
         this.serviceId = serviceId;
-        this.readiness = new Readiness(serviceId);
     }
 
     /** Waits until only the drain keeps the target out of discovery. */
@@ -58,18 +62,31 @@ final class PassingWait {
                 throw new ClientException("not passing after " + GoDuration.format(limit.truncatedTo(ChronoUnit.MILLIS))
                         + ": " + obstacle);
             }
-            try {
-                Thread.sleep(POLL_INTERVAL);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new ClientException("interrupted");
-            }
+            sleep(POLL_INTERVAL);
+        }
+    }
+
+    /** Pauses after a refused attempt to end the drain. Returns false if no time is left for another. */
+    boolean pauseBeforeRetry(Duration limit) throws ClientException {
+        Duration left = limit.minus(elapsed());
+        if (left.isPositive()) {
+            sleep(Collections.min(
+                    List.of(left, MAX_RETRY_PAUSE, elapsed().dividedBy(4).plus(POLL_INTERVAL))));
+        }
+        return left.isPositive();
+    }
+
+    private static void sleep(Duration pause) throws ClientException {
+        try {
+            Thread.sleep(pause);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ClientException("interrupted");
         }
     }
 
     /** Throws only for a problem that waiting cannot solve. An outage, such as an election, is an obstacle. */
     private @Nullable String obstacle(boolean undrained) throws ClientException {
-        Duration elapsed = elapsed();
         AgentResponse response;
         try {
             response = agent.get(node);
@@ -98,10 +115,19 @@ final class PassingWait {
                                 .anyMatch(check -> check.isMaintenance()
                                         && check.serviceId().equalsIgnoreCase(serviceId))
                 ? "the catalog still shows the drain"
-                : readiness.obstacle(checks, elapsed);
+                : AwaitedChecks.toPass(checks, serviceId).stream()
+                        .filter(check -> !check.isPassing())
+                        .findFirst()
+                        .map(PassingWait::describe)
+                        .orElse(null);
     }
 
-    private Duration elapsed() {
+    private static String describe(HealthCheck check) {
+        return EscapingStream.oneLine("check " + GoQuote.quote(check.checkId()) + " is " + check.status()
+                + (check.output().isBlank() ? "" : ": " + check.output().strip()));
+    }
+
+    Duration elapsed() {
         return Duration.ofNanos(System.nanoTime() - start);
     }
 }

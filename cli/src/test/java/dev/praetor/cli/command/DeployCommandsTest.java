@@ -71,11 +71,31 @@ class DeployCommandsTest {
         assertThat(run("maint -disable -wait=1m -node=typo").error()).contains("not in the catalog");
         assertThat(run("maint").out()).contains("web-1");
 
-        Run waiting = Run.start(agent.address(), "maint", "-disable", "-service=web-1", "-wait=1m");
-        agent.put("/v1/agent/check/pass/service:web-1", "");
-        await().until(waiting::hasExited);
-        assertThat(waiting.code()).isZero();
+        assertThat(waitWithHeartbeats("-service=web-1").code()).isZero();
         assertThat(agent.get("/v1/health/service/web?passing")).contains("web-1");
+    }
+
+    @Test
+    void aHeartbeatFromBeforeTheWaitDoesNotCount() {
+        register("web-1", "critical");
+        agent.put("/v1/agent/check/pass/service:web-1", "");
+        for (String target : List.of("-service=web-1", "-node=n1")) {
+            run("maint -enable " + target);
+            Run failed = run("maint -disable -wait=1ms " + target);
+            assertThat(failed.error()).contains("has no new success. Nothing was changed.");
+            assertThat(failed.code()).isEqualTo(1);
+            assertThat(agent.get("/v1/health/service/web?passing")).doesNotContain("web-1");
+            assertThat(waitWithHeartbeats(target).code()).isZero();
+        }
+    }
+
+    private Run waitWithHeartbeats(String target) {
+        Run waiting = Run.start(agent.address(), "maint", "-disable", target, "-wait=1m");
+        await().until(() -> {
+            agent.put("/v1/agent/check/pass/service:web-1", "");
+            return waiting.hasExited();
+        });
+        return waiting;
     }
 
     @Test
@@ -88,7 +108,7 @@ class DeployCommandsTest {
                 .contains("\"_node_maintenance\" is critical");
 
         run("maint -enable -service=web-2");
-        assertThat(run("maint -disable -wait=1m").code()).isZero();
+        assertThat(waitWithHeartbeats("-node=n1").code()).isZero();
         assertThat(agent.get("/v1/health/service/web?passing")).contains("web-1");
     }
 

@@ -7,6 +7,7 @@ import dev.praetor.model.wire.Inline;
 import dev.praetor.model.wire.Key;
 import dev.praetor.model.wire.OmitEmpty;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param serviceId empty for the whole node
  * @param enable required, so that an incomplete request cannot end maintenance
  * @param minPassing the number of instances that must still pass in each service that the drain affects
+ * @param passedWithin if set, the drain ends only if the latest result of each check is a success that is no older
  */
 @GoStruct("MaintenanceRequest")
 public record MaintenanceRequest(
@@ -25,6 +27,7 @@ public record MaintenanceRequest(
         @Nullable Boolean enable,
         String reason,
         @OmitEmpty int minPassing,
+        @OmitEmpty @Nullable Duration passedWithin,
         @Inline WriteRequest writeRequest)
         implements AddressedWrite {
 
@@ -35,6 +38,11 @@ public record MaintenanceRequest(
 
     public boolean enables() {
         return Objects.requireNonNullElse(enable, false);
+    }
+
+    /** Whether the request has a condition, which servers before 0.10.0 would ignore. */
+    public boolean isGuarded() {
+        return minPassing > 0 || passedWithin != null;
     }
 
     /** Returns the error if this request is invalid. */
@@ -53,6 +61,9 @@ public record MaintenanceRequest(
         }
         if (!enable && minPassing > 0) {
             return "MinPassing may only be provided when Enable is true";
+        }
+        if (passedWithin != null && (enable || !passedWithin.isPositive())) {
+            return "PassedWithin must be positive, and may only be provided when Enable is false";
         }
         int bytes = reason.getBytes(StandardCharsets.UTF_8).length;
         if (bytes > MAX_REASON_BYTES) {

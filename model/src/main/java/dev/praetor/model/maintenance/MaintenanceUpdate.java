@@ -18,6 +18,12 @@ public record MaintenanceUpdate(
     /** The agent will apply the order if the leader responds with true. */
     public static final String CLAIM = "claim";
 
+    /** {@link #CLAIM} for an order whose condition holds. Agents before 0.10.0 ignore the condition, and never send this. */
+    public static final String CLAIM_PASSED = "claim-passed";
+
+    /** A check has no success that is recent enough, so the agent will not apply the order. */
+    public static final String NOT_PASSED = "not-passed";
+
     /** The agent does not have the instance, and will not apply the order. */
     public static final String DECLINE = "decline";
 

@@ -68,6 +68,7 @@ public final class CheckTracker implements LeaderTask {
     @GuardedBy("this")
     private final RunningTime time;
 
+    private final Clock clock;
     private final Timers timers;
     private final Executor executor;
 
@@ -122,6 +123,7 @@ public final class CheckTracker implements LeaderTask {
         this.consensus = consensus;
         this.settings = settings;
         this.time = new RunningTime(clock);
+        this.clock = clock;
         this.timers = timers;
         this.executor = executor;
     }
@@ -326,6 +328,7 @@ public final class CheckTracker implements LeaderTask {
             throw new RpcException(
                     ErrorCode.CHECK_WITHOUT_TTL, "CheckID \"" + beat.checkId() + "\" does not have associated TTL");
         }
+        check.lastSuccess.record(beat.status(), clock.nanoTime());
         if (check.heartbeat(beat, leaseSettings(), time.now())) {
             write(check, author.get());
         }
@@ -336,6 +339,20 @@ public final class CheckTracker implements LeaderTask {
         PendingReply<Boolean> committed = new PendingReply<>();
         write.waiters().add(committed);
         return committed;
+    }
+
+    /** Records the result of a probe that only shows whether the target works now, and changes no status. */
+    public synchronized void retested(CheckKey key, long version, String status, long orderedNanos) {
+        TrackedCheck check = checks.get(key);
+        if (check != null && check.rules().version() == version) {
+            check.lastSuccess.record(status, orderedNanos);
+        }
+    }
+
+    /** Returns whether the latest heartbeat or retest is a success that is no older than this. */
+    public synchronized boolean passedWithin(CheckKey key, Duration age) {
+        TrackedCheck check = checks.get(key);
+        return check != null && check.lastSuccess.isWithin(age, clock.nanoTime());
     }
 
     /** Returns the last reported status, which flap damping may hide from the row. Empty if it is unknown. */

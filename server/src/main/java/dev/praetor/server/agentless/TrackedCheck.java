@@ -2,6 +2,7 @@ package dev.praetor.server.agentless;
 
 import dev.praetor.check.CheckResult;
 import dev.praetor.check.CheckType;
+import dev.praetor.check.LastSuccess;
 import dev.praetor.check.Output;
 import dev.praetor.check.Probe;
 import dev.praetor.check.StoredChecks;
@@ -64,6 +65,10 @@ final class TrackedCheck {
 
     final String node;
     final String id;
+
+    /** Its successes have the times of the clock, because a pause of the leader ages them too. */
+    final LastSuccess lastSuccess = new LastSuccess();
+
     private final LatestOutput output;
 
     private Rules rules;
@@ -116,6 +121,7 @@ final class TrackedCheck {
     void redefine(Rules changed, long now) {
         if (!changed.equals(rules)) {
             rules = changed;
+            lastSuccess.record(HealthCheck.CRITICAL, now);
             restart(now);
             writtenAt = NEVER;
         }
@@ -182,6 +188,9 @@ final class TrackedCheck {
     }
 
     private boolean set(String newStatus, String newOutput, boolean isEvidence, long now) {
+        if (!newStatus.equals(HealthCheck.PASSING)) {
+            lastSuccess.record(newStatus, now);
+        }
         if (!isEvidence || !newStatus.equals(HealthCheck.CRITICAL)) {
             leaseStartedAt = NEVER;
         } else if (leaseStartedAt == NEVER) {

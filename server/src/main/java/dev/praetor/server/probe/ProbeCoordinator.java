@@ -43,6 +43,9 @@ import org.slf4j.LoggerFactory;
  * <p>A silent target would take two timeouts, so the second opinion starts as soon as the owner's probe is overdue. If it is
  * overdue too, or has failed, the check is in doubt.
  *
+ * <p>An owner reports only changes, so the leader cannot tell how old a success is. To end a drain, it orders a <i>retest</i>:
+ * one extra probe, which counts toward no threshold.
+ *
  * <p>Owners are chosen by rendezvous hashing, so a new leader makes the same choice, and the loss of a server moves
  * only that server's checks.
  */
@@ -110,11 +113,20 @@ final class ProbeCoordinator implements WorkerLink.Listener {
 
         long opinionNanos;
 
+        @Nullable
+        Order retest;
+
+        long retestNanos;
+
         Assignment(CheckKey key, String definition, long version, String status) {
             this.key = key;
             this.definition = definition;
             this.version = version;
             this.status = status;
+        }
+
+        boolean isRetest(long orderId) {
+            return retest != null && retest.id() == orderId;
         }
 
         boolean isCritical() {
@@ -186,10 +198,29 @@ final class ProbeCoordinator implements WorkerLink.Listener {
         }
     }
 
+    /** Orders a retest, unless one is running. */
+    void retest(CheckKey key) {
+        Assignment check = checks.get(key);
+        if (check != null && check.retest == null) {
+            check.retestNanos = context.clock().nanoTime();
+            check.retest = probeOnce(check, ownerOf(check));
+        }
+    }
+
+    private void endRetest(Assignment check) {
+        cancel(check.retest);
+        check.retest = null;
+    }
+
+    private Order probeOnce(Assignment check, WorkerLink link) {
+        return send(check, link, new ProbeOrder(++lastOrder, check.definition, check.status, true, false, false));
+    }
+
     void remove(CheckKey key) {
         Assignment check = checks.remove(key);
         if (check != null) {
             cancel(check.owner);
+            endRetest(check);
             forgetFailure(check);
         }
     }
@@ -270,7 +301,7 @@ final class ProbeCoordinator implements WorkerLink.Listener {
 
     private void onDelay(ProbeDelay delay) {
         Assignment check = byOrder.get(delay.id());
-        if (check == null || check.failure != null || check.isCritical()) {
+        if (check == null || check.isRetest(delay.id()) || check.failure != null || check.isCritical()) {
             return;
         }
         if (check.secondOpinion != null && check.secondOpinion.id() == delay.id()) {
@@ -303,7 +334,10 @@ final class ProbeCoordinator implements WorkerLink.Listener {
         }
         CheckResult result = new CheckResult(report.status().intern(), report.output(), report.inconclusive());
         Order opinion = check.secondOpinion;
-        if (opinion != null && opinion.id() == report.id()) {
+        if (check.isRetest(report.id())) {
+            endRetest(check);
+            agentless.tracker().retested(check.key, check.version, result.status(), check.retestNanos);
+        } else if (opinion != null && opinion.id() == report.id()) {
             if (check.failure == null) {
                 onEarlyOpinion(check, result);
             } else {
@@ -368,8 +402,7 @@ final class ProbeCoordinator implements WorkerLink.Listener {
         others.remove(ownerOf(check));
         if (!others.isEmpty()) {
             WorkerLink second = others.get(Math.floorMod(check.opinions, others.size()));
-            check.secondOpinion =
-                    send(check, second, new ProbeOrder(++lastOrder, check.definition, "", true, false, false));
+            check.secondOpinion = probeOnce(check, second);
         } else if (alone && check.failure != null) {
             acceptFailure(check);
         }
@@ -418,6 +451,7 @@ final class ProbeCoordinator implements WorkerLink.Listener {
 
     private void assign(Assignment check, WorkerLink link, boolean delayed) {
         forgetFailure(check);
+        endRetest(check);
         cancel(check.owner);
         check.owner = send(
                 check,

@@ -7,6 +7,7 @@ import dev.praetor.model.agentless.Agentless;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.Node;
 import dev.praetor.server.endpoint.agentless.AgentlessModule;
+import dev.praetor.server.endpoint.maintenance.ServerResults.Age;
 import dev.praetor.server.module.ServerContext;
 import dev.praetor.server.suspicion.SuspicionTask;
 import dev.praetor.state.ChangeSet;
@@ -18,6 +19,7 @@ import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.catalog.CatalogTables;
 import dev.praetor.state.catalog.CheckKey;
 import dev.praetor.state.tree.Cursor;
+import java.time.Duration;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -79,6 +81,22 @@ final class ProbeFeed {
     /** Thread-safe. */
     String serverOf(HealthCheck check) {
         return coordinator.serverOf(CheckKey.of(check));
+    }
+
+    /** Thread-safe. */
+    Age ageOf(HealthCheck check, Duration limit) {
+        CheckKey key = CheckKey.of(check);
+        if (agentless.tracker().passedWithin(key, limit)) {
+            return Age.RECENT;
+        }
+        executor.execute(() -> coordinator.retest(key));
+        if (AgentlessNode.matches(state(), key.node())) {
+            return CheckDefinitions.get(state(), key.checkId()) == null ? Age.RECENT : Age.OLD;
+        }
+        if (!ExternalDefinitions.hasTarget(check)) {
+            return Age.RECENT;
+        }
+        return coordinator.serverOf(key).isEmpty() ? Age.UNKNOWN : Age.OLD;
     }
 
     /** Thread-safe. */

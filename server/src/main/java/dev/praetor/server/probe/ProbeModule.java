@@ -4,12 +4,15 @@ import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.server.endpoint.agentless.AgentlessModule;
+import dev.praetor.server.endpoint.maintenance.ServerResults;
+import dev.praetor.server.endpoint.maintenance.ServerResults.Age;
 import dev.praetor.server.leader.LeaderTask;
 import dev.praetor.server.module.CommitListeners;
 import dev.praetor.server.module.ModuleRegistry;
 import dev.praetor.server.module.ServerContext;
 import dev.praetor.server.module.ServerModule;
 import dev.praetor.server.suspicion.SuspicionModule;
+import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -63,6 +66,15 @@ public final class ProbeModule implements ServerModule {
     public String serverOf(HealthCheck check) {
         ProbeFeed current = feed;
         return current == null ? "" : current.serverOf(check);
+    }
+
+    /** Implements {@link ServerResults}. */
+    public Age ageOf(HealthCheck check, Duration limit) {
+        ProbeFeed current = feed;
+        if (current == null) {
+            return Age.OLD;
+        }
+        return current.ageOf(check, limit);
     }
 
     ProbeWorker worker() {

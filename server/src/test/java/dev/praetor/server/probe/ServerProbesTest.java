@@ -5,12 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.praetor.check.CheckCidrs;
 import dev.praetor.check.CheckResult;
 import dev.praetor.check.ProbeBuilder;
+import dev.praetor.model.agentless.Agentless;
 import dev.praetor.model.agentless.AgentlessSettings;
+import dev.praetor.model.agentless.CheckHeartbeat;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.explain.ExplainHealthRequest;
+import dev.praetor.model.maintenance.MaintenanceRequest;
 import dev.praetor.model.probe.ProbeOrder;
 import dev.praetor.model.probe.ProbeSession;
 import dev.praetor.model.probe.ProbeSync;
+import dev.praetor.protocol.AgentlessMethods;
+import dev.praetor.protocol.CatalogMethods;
 import dev.praetor.protocol.PraetorMethods;
 import dev.praetor.protocol.ProbeMethods;
 import dev.praetor.server.TestCluster;
@@ -142,6 +147,54 @@ class ServerProbesTest {
         probes.advance(6);
 
         assertThat(probes.check("web").status()).isEqualTo("critical");
+    }
+
+    /** Returns the refusal, which is empty if the drain has ended. */
+    private String endDrain(String node, String id, int seconds) {
+        return probes.leader()
+                .call(CatalogMethods.MAINTENANCE_SET_GUARDED,
+                        new MaintenanceRequest("", node, id, false, "", 0, Duration.ofSeconds(seconds), TestServer.NO_TOKEN))
+                .refusal();
+    }
+
+    @Test
+    void aDrainEndsOnlyAfterANewProbeHasSucceeded() {
+        probes.register("web", new ProbeBuilder().tcp("web").failuresBeforeCritical(100));
+        probes.advance(5);
+        probes.targets = (_, _) -> DOWN;
+        for (int waited = 1; waited < 5; waited++) {
+            assertThat(endDrain(Agentless.NODE, "web", waited)).contains("no new success");
+            probes.advance(1);
+        }
+        assertThat(probes.check("web").status()).isEqualTo("passing");
+
+        probes.targets = (_, _) -> UP;
+        endDrain(Agentless.NODE, "web", 5);
+        probes.advance(2);
+        assertThat(endDrain(Agentless.NODE, "web", 7)).isEmpty();
+        assertThat(endDrain(Agentless.NODE, "web", 1)).contains("no new success");
+    }
+
+    @Test
+    void aDrainEndsOnlyAfterANewHeartbeat() {
+        probes.register("web", new ProbeBuilder().ttl(Duration.ofHours(1)), "passing");
+        assertThat(endDrain(Agentless.NODE, "web", 60)).contains("no new success");
+
+        probes.leader().call(AgentlessMethods.UPDATE, new CheckHeartbeat("", "web", "passing", "", TestServer.NO_TOKEN));
+        probes.advance(2);
+        assertThat(endDrain(Agentless.NODE, "web", 1)).contains("no new success");
+        assertThat(endDrain(Agentless.NODE, "web", 3)).isEmpty();
+    }
+
+    @Test
+    void onlyTheServersOwnProbesEndTheDrainOfAnExternalNode() {
+        probes.registerNode("ours", true);
+        probes.registerNode("theirs", false);
+        probes.advance(2);
+        assertThat(endDrain("ours", "", 1)).contains("no new success");
+        probes.advance(2);
+        assertThat(endDrain("ours", "", 3)).isEmpty();
+        assertThat(endDrain("theirs", "", 3)).contains("do not run");
     }
 
     private void silence(String target, int... servers) {

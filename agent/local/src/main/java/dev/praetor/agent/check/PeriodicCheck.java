@@ -9,6 +9,7 @@ import dev.praetor.check.CheckResult;
 import dev.praetor.check.CheckSchedule;
 import dev.praetor.check.CheckUpdate;
 import dev.praetor.check.Handover;
+import dev.praetor.check.LastSuccess;
 import dev.praetor.check.ProbeReason;
 import dev.praetor.check.Prober;
 import dev.praetor.model.catalog.HealthCheck;
@@ -36,6 +37,7 @@ final class PeriodicCheck implements RunningCheck {
     private final Timers timers;
     private final Clock clock;
     private final Executor executor;
+    private final LastSuccess lastSuccess = new LastSuccess();
 
     @GuardedBy("this")
     private final CheckSchedule schedule;
@@ -106,6 +108,7 @@ final class PeriodicCheck implements RunningCheck {
     }
 
     private void run(ProbeReason reason) {
+        long startedAt = clock.nanoTime();
         CheckResult result;
         try {
             result = result(reason == ProbeReason.REGULAR ? prober : earlyProber);
@@ -129,6 +132,8 @@ final class PeriodicCheck implements RunningCheck {
                 setTimer();
             }
             if (update != null) {
+                CheckResult shown = update.shown();
+                lastSuccess.record(shown == null ? HealthCheck.CRITICAL : shown.status(), startedAt);
                 results.accept(update);
             }
         }
@@ -157,6 +162,11 @@ final class PeriodicCheck implements RunningCheck {
         if (schedule.onListener(present, clock.nanoTime())) {
             setTimer();
         }
+    }
+
+    @Override
+    public boolean passedWithin(Duration age) {
+        return lastSuccess.isWithin(age, clock.nanoTime());
     }
 
     @Override

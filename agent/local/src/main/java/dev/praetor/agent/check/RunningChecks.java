@@ -11,6 +11,7 @@ import dev.praetor.check.CheckSettings;
 import dev.praetor.check.CheckType;
 import dev.praetor.check.Handover;
 import dev.praetor.model.catalog.HealthCheck;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -111,6 +112,12 @@ public final class RunningChecks implements CheckRunners, AutoCloseable {
         if (next != null) {
             next.start();
         }
+    }
+
+    @Override
+    public boolean passedWithin(String checkId, Duration age) {
+        RunningCheck runner = runnerOf(checkId);
+        return runner != null && runner.passedWithin(age);
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.praetor.agent.local.LocalCheck;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.check.CheckResult;
+import dev.praetor.check.LastSuccess;
 import dev.praetor.check.Output;
 import dev.praetor.model.catalog.HealthCheck;
 import java.time.Duration;
@@ -26,6 +27,7 @@ final class TtlCheck implements RunningCheck {
     private final Clock clock;
     private final Consumer<CheckState> persistence;
     private final Duration firstDeadline;
+    private final LastSuccess lastSuccess = new LastSuccess();
 
     /** Whether {@link #lastOutput} reports an expiry from before the agent restarted. */
     @GuardedBy("this")
@@ -96,7 +98,17 @@ final class TtlCheck implements RunningCheck {
         return expired ? 0 : expiresAt;
     }
 
+    @Override
+    public boolean passedWithin(Duration age) {
+        return lastSuccess.isWithin(age, clock.nanoTime());
+    }
+
     void update(String status, String output) {
+        lastSuccess.record(status, clock.nanoTime());
+        show(status, output);
+    }
+
+    private void show(String status, String output) {
         String truncated = Output.truncateHead(output, outputMaximum);
         synchronized (this) {
             if (stopped) {
@@ -124,7 +136,7 @@ final class TtlCheck implements RunningCheck {
             status = lastStatus;
             output = lastOutput;
         }
-        update(status, output);
+        show(status, output);
     }
 
     @GuardedBy("this")
@@ -143,6 +155,7 @@ final class TtlCheck implements RunningCheck {
                 return;
             }
             expired = true;
+            lastSuccess.record(HealthCheck.CRITICAL, clock.nanoTime());
             output = outputShowsExpiry ? lastOutput : Output.expired(lastOutput);
         }
         results.report(check, CheckResult.critical(output));

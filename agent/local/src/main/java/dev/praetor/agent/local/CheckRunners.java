@@ -1,6 +1,7 @@
 package dev.praetor.agent.local;
 
 import dev.praetor.check.CheckType;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the checks of this agent and writes their results into the local state. Thread-safe. */
@@ -24,6 +25,9 @@ public interface CheckRunners {
      * @param state the result, and the deadline of a TTL check
      */
     void resume(LocalCheck check, CheckState state);
+
+    /** Returns whether the latest probe or heartbeat of a check is a success that is no older than this. */
+    boolean passedWithin(String checkId, Duration age);
 
     /** Stops a check if it is running. */
     void stop(String checkId);

@@ -9,15 +9,20 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Clock;
 import dev.praetor.check.CheckDefinition;
+import dev.praetor.check.CheckKind;
 import dev.praetor.check.CheckRules;
 import dev.praetor.check.CheckTypeCodec;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.MaintenanceOrder;
+import dev.praetor.model.maintenance.AwaitedChecks;
 import dev.praetor.model.maintenance.MaintenanceChecks;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
@@ -214,6 +219,17 @@ public final class Registrar {
         return written.map(_ -> true)
                 .otherwise(_ -> Reply.of(false))
                 .then(saved -> push.push().map(_ -> saved));
+    }
+
+    /** Returns whether the probes and TTL checks of an instance, or of the node if the ID is empty, have recently succeeded. */
+    public boolean passedWithin(String serviceId, Duration age) {
+        Map<String, LocalCheck> checks = state.snapshot().checks();
+        return AwaitedChecks.toSucceedAgain(
+                        checks.values().stream().map(LocalCheck::check).toList(), serviceId)
+                .stream()
+                .map(check -> Objects.requireNonNull(checks.get(check.checkId())))
+                .filter(check -> !check.isMaintenance() && (check.kind().isProbe() || check.kind() == CheckKind.TTL))
+                .allMatch(check -> runners.passedWithin(check.id(), age));
     }
 
     /** Another service may have registered an ordinary check under this ID. That must not block maintenance. */

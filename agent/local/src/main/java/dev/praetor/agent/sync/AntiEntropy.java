@@ -18,8 +18,10 @@ import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.model.catalog.MaintenanceOrder;
 import dev.praetor.protocol.Router;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.random.RandomGenerator;
@@ -108,11 +110,13 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
      * @param sentTags the persisted synced tags
      * @param deregistration deregisters services that were removed through the servers
      * @param applyOrder applies a maintenance order, and replies whether it was saved
+     * @param passedWithin whether the checks of an instance, or of the node, have recently succeeded
      */
     public void start(
             List<SentTags> sentTags,
             Deregistration deregistration,
-            Function<MaintenanceOrder, Reply<Boolean>> applyOrder) {
+            Function<MaintenanceOrder, Reply<Boolean>> applyOrder,
+            BiPredicate<String, Duration> passedWithin) {
         synchronized (this) {
             started = true;
             SyncJournal.transition("full sync requested", "the agent has started");
@@ -120,7 +124,7 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
             reconciler.start(
                     sentTags,
                     new RemovedServices(local, catalog, deregistration),
-                    new RemoteMaintenance(local, catalog, applyOrder));
+                    new RemoteMaintenance(local, catalog, applyOrder, passedWithin));
         }
         wake();
     }

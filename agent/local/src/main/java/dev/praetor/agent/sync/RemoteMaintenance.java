@@ -5,6 +5,8 @@ import dev.praetor.agent.local.LocalState;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.catalog.MaintenanceOrder;
 import dev.praetor.model.maintenance.MaintenanceUpdate;
+import java.time.Duration;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,7 +18,11 @@ import org.slf4j.LoggerFactory;
  * @param change applies an order to the local state at once, and later replies whether it was saved; fails if the
  *     instance is gone
  */
-record RemoteMaintenance(LocalState local, CatalogCalls catalog, Function<MaintenanceOrder, Reply<Boolean>> change) {
+record RemoteMaintenance(
+        LocalState local,
+        CatalogCalls catalog,
+        Function<MaintenanceOrder, Reply<Boolean>> change,
+        BiPredicate<String, Duration> passedWithin) {
 
     private static final Logger log = LoggerFactory.getLogger("agent");
 
@@ -40,7 +46,12 @@ record RemoteMaintenance(LocalState local, CatalogCalls catalog, Function<Mainte
         if (!order.appliesTo(service == null ? null : service.service())) {
             return catalog.updateOrder(order, MaintenanceUpdate.DECLINE);
         }
-        return catalog.updateOrder(order, MaintenanceUpdate.CLAIM).map(granted -> {
+        Duration age = order.passedWithin();
+        if (age != null && !passedWithin.test(order.serviceId(), age)) {
+            return catalog.updateOrder(order, MaintenanceUpdate.NOT_PASSED);
+        }
+        String step = age == null ? MaintenanceUpdate.CLAIM : MaintenanceUpdate.CLAIM_PASSED;
+        return catalog.updateOrder(order, step).map(granted -> {
             if (granted) {
                 apply(order);
             }

@@ -103,6 +103,20 @@ class PeriodicCheckTest {
     }
 
     @Test
+    void aToleratedFailureIsNoSuccess() {
+        results.add(CheckResult.passing("one"));
+        results.add(CheckResult.critical("two"));
+        running.start();
+        timers.advance(Duration.ofSeconds(5));
+        assertThat(running.passedWithin(Duration.ofSeconds(2))).isTrue();
+        assertThat(running.passedWithin(Duration.ofSeconds(1))).isFalse();
+
+        timers.advance(Duration.ofSeconds(10));
+        assertThat(statusAndOutput()).isEqualTo("passing one");
+        assertThat(running.passedWithin(Duration.ofHours(1))).isFalse();
+    }
+
+    @Test
     void proberExceptionIsCriticalAndProbingContinues() {
         running.start();
         timers.advance(Duration.ofSeconds(3));

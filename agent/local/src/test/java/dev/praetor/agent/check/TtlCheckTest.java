@@ -45,6 +45,17 @@ class TtlCheckTest {
     }
 
     @Test
+    void aRenewalIsNoSuccess() {
+        TtlCheck ttl = start(null);
+        ttl.update("passing", "fine");
+        assertThat(ttl.passedWithin(Duration.ofSeconds(1))).isTrue();
+        timers.advance(Duration.ofSeconds(10));
+        ttl.renewExpired();
+        assertThat(statusAndOutput()).isEqualTo("passing fine");
+        assertThat(ttl.passedWithin(Duration.ofHours(1))).isFalse();
+    }
+
+    @Test
     void everyUpdateResetsTheTtl() {
         TtlCheck ttl = start(null);
         timers.advance(Duration.ofSeconds(9));

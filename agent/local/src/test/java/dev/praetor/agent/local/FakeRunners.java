@@ -1,6 +1,7 @@
 package dev.praetor.agent.local;
 
 import dev.praetor.check.CheckType;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,11 @@ public final class FakeRunners implements CheckRunners {
     @Override
     public void stop(String checkId) {
         calls.add("stop " + checkId);
+    }
+
+    @Override
+    public boolean passedWithin(String checkId, Duration age) {
+        return false;
     }
 
     @Override

@@ -70,7 +70,7 @@ class AntiEntropyTest {
     }
 
     private void start() {
-        antiEntropy.start(List.of(), (id, nanos) -> Reply.of(Done.DONE), _ -> Reply.of(true));
+        antiEntropy.start(List.of(), (id, nanos) -> Reply.of(Done.DONE), _ -> Reply.of(true), (_, _) -> true);
     }
 
     private void service(String id) {
@@ -192,7 +192,7 @@ class AntiEntropyTest {
     void closeSkipsAPendingRound() {
         List<Runnable> rounds = new ArrayList<>();
         AntiEntropy closed = withExecutor(rounds::add);
-        closed.start(List.of(), (id, nanos) -> Reply.of(Done.DONE), _ -> Reply.of(true));
+        closed.start(List.of(), (id, nanos) -> Reply.of(Done.DONE), _ -> Reply.of(true), (_, _) -> true);
         assertThat(rounds).hasSize(1);
         closed.close();
         rounds.forEach(Runnable::run);
@@ -445,7 +445,8 @@ class AntiEntropyTest {
                 (id, nanos) -> {
                     throw new IllegalStateException("cannot deregister");
                 },
-                _ -> Reply.of(true));
+                _ -> Reply.of(true),
+                (_, _) -> true);
         assertThat(Tasks.failures()).containsEntry("anti_entropy", failures + 1);
         assertThat(catalog.services).isEmpty();
 

@@ -79,7 +79,8 @@ class RegistrationSyncTest extends SyncFixture {
 
     @BeforeEach
     void start() {
-        antiEntropy.start(List.of(), registrar::deregisterService, registrar::applyMaintenance);
+        antiEntropy.start(
+                List.of(), registrar::deregisterService, registrar::applyMaintenance, registrar::passedWithin);
         catalog.writes.clear();
     }
 

@@ -42,7 +42,8 @@ class RejectedEntriesTest extends SyncFixture {
 
     @BeforeEach
     void start() {
-        antiEntropy.start(List.of(), registrar::deregisterService, registrar::applyMaintenance);
+        antiEntropy.start(
+                List.of(), registrar::deregisterService, registrar::applyMaintenance, registrar::passedWithin);
         register("web", 80);
     }
 

@@ -27,7 +27,8 @@ class RemoteMaintenanceTest extends SyncFixture {
 
     @BeforeEach
     void start() {
-        antiEntropy.start(List.of(), registrar::deregisterService, registrar::applyMaintenance);
+        antiEntropy.start(
+                List.of(), registrar::deregisterService, registrar::applyMaintenance, registrar::passedWithin);
         register("web");
         catalog.onOrderUpdate = update -> {
             steps.add(update.step());
@@ -44,7 +45,7 @@ class RemoteMaintenanceTest extends SyncFixture {
 
     private void order(String service) {
         catalog.writes.clear();
-        catalog.orders.add(new MaintenanceOrder("1", "web-1", service, true, "disk"));
+        catalog.orders.add(new MaintenanceOrder("1", "web-1", service, true, "disk", null));
         antiEntropy.onRemovalGossip();
     }
 

@@ -21,7 +21,8 @@ class RemovedServicesTest extends SyncFixture {
             new RemovalListener("n", antiEntropy::onRemovalGossip, antiEntropy::onRestore);
 
     private void start() {
-        antiEntropy.start(List.of(), registrar::deregisterService, registrar::applyMaintenance);
+        antiEntropy.start(
+                List.of(), registrar::deregisterService, registrar::applyMaintenance, registrar::passedWithin);
     }
 
     private void register() {

@@ -43,7 +43,10 @@ class TagOverridesTest {
 
     private void start() {
         agent.antiEntropy.start(
-                store.load().sentTags(), agent.registrar::deregisterService, agent.registrar::applyMaintenance);
+                store.load().sentTags(),
+                agent.registrar::deregisterService,
+                agent.registrar::applyMaintenance,
+                agent.registrar::passedWithin);
     }
 
     /** Restarts the agent with the service in its configuration. */

@@ -79,7 +79,8 @@ final class SimulatedAgent implements AutoCloseable {
         registrar = new Registrar(
                 SimulatedServers.NODE, local, new NoRunners(), store, antiEntropy, SidecarSettings.DEFAULTS, clock);
         registrar.start(store.load(), List.of(), List.of(), List.of(), 0);
-        antiEntropy.start(List.of(), registrar::deregisterService, registrar::applyMaintenance);
+        antiEntropy.start(
+                List.of(), registrar::deregisterService, registrar::applyMaintenance, registrar::passedWithin);
     }
 
     /** Starts from the data directory, as after a crash. Checks are critical until their next result. */
@@ -226,6 +227,11 @@ final class SimulatedAgent implements AutoCloseable {
 
         @Override
         public void stop(String checkId) {}
+
+        @Override
+        public boolean passedWithin(String checkId, Duration age) {
+            return false;
+        }
 
         @Override
         public boolean updateTtl(String checkId, String status, String output) {

@@ -6,6 +6,7 @@ import dev.praetor.gossip.cluster.PraetorTag;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.error.ErrorMessages;
+import dev.praetor.model.maintenance.AwaitedChecks;
 import dev.praetor.model.maintenance.MaintenanceReply;
 import dev.praetor.model.maintenance.MaintenanceRequest;
 import dev.praetor.protocol.RpcException;
@@ -20,11 +21,14 @@ import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.catalog.AgentlessNode;
 import dev.praetor.state.catalog.CatalogReads;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Sets the maintenance mode of any node or instance, or explains why not. Responds after the catalog has changed. */
-record CatalogMaintenanceSet(ServerContext context, MaintenanceOrders orders)
+record CatalogMaintenanceSet(ServerContext context, MaintenanceOrders orders, ServerResults results)
         implements ServiceMethod<MaintenanceRequest, MaintenanceReply> {
 
     @Override
@@ -65,6 +69,21 @@ record CatalogMaintenanceSet(ServerContext context, MaintenanceOrders orders)
         if (shared && change.serviceId().isEmpty()) {
             return refuse(MaintenanceMessages.SHARED_NODE);
         }
+        Duration age = change.passedWithin();
+        if (age != null) {
+            // Every check is asked, because that may start the probe which the next request needs.
+            Set<ServerResults.Age> ages =
+                    AwaitedChecks.toSucceedAgain(CatalogReads.checks(state(), change.node()), change.serviceId())
+                            .stream()
+                            .map(check -> results.ageOf(check, age))
+                            .collect(Collectors.toSet());
+            if (ages.contains(ServerResults.Age.UNKNOWN)) {
+                return refuse(MaintenanceMessages.NOT_RUN);
+            }
+            if (ages.contains(ServerResults.Age.OLD)) {
+                return refuse(MaintenanceMessages.notPassed(change));
+            }
+        }
         return write(shared ? change : change.external(), caller)
                 .map(_ -> MaintenanceReply.changed(MaintenanceReply.CATALOG, note(change)));
     }
@@ -80,6 +99,8 @@ record CatalogMaintenanceSet(ServerContext context, MaintenanceOrders orders)
                 .map(result -> switch (result) {
                     case EXPIRED -> MaintenanceReply.refused(MaintenanceMessages.expired(change));
                     case DECLINED -> MaintenanceReply.refused(MaintenanceMessages.declined(change));
+                    case NOT_PASSED -> MaintenanceReply.refused(MaintenanceMessages.notPassed(change));
+                    case UNSUPPORTED -> MaintenanceReply.refused(MaintenanceMessages.cannotTellAge(change));
                     case ABANDONED -> MaintenanceReply.refused(MaintenanceMessages.abandoned(change));
                     case SAVED -> confirmed(change, sidecars, "");
                     case UNSAVED -> confirmed(change, sidecars, MaintenanceMessages.unsaved(change));

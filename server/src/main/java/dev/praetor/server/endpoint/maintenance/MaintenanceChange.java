@@ -25,6 +25,7 @@ import dev.praetor.state.modules.MessageType;
 import dev.praetor.state.precondition.Precondition;
 import dev.praetor.state.table.Names;
 import dev.praetor.state.table.StateReader;
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -34,10 +35,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param check the maintenance check, with the stored spelling of the node and the instance
  */
-record MaintenanceChange(HealthCheck check, boolean enable, int minPassing) {
+record MaintenanceChange(
+        HealthCheck check,
+        boolean enable,
+        int minPassing,
+        @Nullable Duration passedWithin) {
 
     private MaintenanceChange(HealthCheck check, MaintenanceRequest request) {
-        this(check, request.enables(), request.minPassing());
+        this(check, request.enables(), request.minPassing(), request.passedWithin());
     }
 
     /**
@@ -73,7 +78,7 @@ record MaintenanceChange(HealthCheck check, boolean enable, int minPassing) {
 
     /** Returns this change for an external node. Its check has no type, because a type means that an agent keeps it. */
     MaintenanceChange external() {
-        return new MaintenanceChange(HealthCheckBuilder.from(check).type("").build(), enable, minPassing);
+        return new MaintenanceChange(HealthCheckBuilder.from(check).type("").build(), enable, minPassing, passedWithin);
     }
 
     /** Returns the IDs of the sidecars that this change should take out of the mesh. */
@@ -92,7 +97,12 @@ record MaintenanceChange(HealthCheck check, boolean enable, int minPassing) {
 
     MaintenanceOrder newOrder() {
         return new MaintenanceOrder(
-                UUID.randomUUID().toString(), serviceId(), check.serviceName(), enable, enable ? check.notes() : "");
+                UUID.randomUUID().toString(),
+                serviceId(),
+                check.serviceName(),
+                enable,
+                enable ? check.notes() : "",
+                passedWithin);
     }
 
     /** Whether the catalog has the requested mode. As on an agent, another service's check with this ID is ignored. */

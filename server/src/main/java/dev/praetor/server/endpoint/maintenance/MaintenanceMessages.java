@@ -12,11 +12,17 @@ final class MaintenanceMessages {
 
     private static final String UNCHANGED = " Nothing was changed. ";
 
+    private static final String UNCONDITIONALLY = "Test the instance yourself, and end the drain without a condition.";
+
     static final String SHARED_NODE = "The node \"" + Agentless.NODE + "\" holds the instances of unrelated machines."
             + UNCHANGED + "Name one instance.";
 
     static final String SERVERS_SERVICE = "The service \"consul\" is the server itself and has no maintenance mode."
             + UNCHANGED + "Name only the node.";
+
+    static final String NOT_RUN =
+            "The servers do not run every check of this node, so the age of its results is unknown." + UNCHANGED
+                    + UNCONDITIONALLY;
 
     static final String SIDECAR_NOT_DRAINED =
             "The instance's sidecar has no alias check, so it stays in the mesh. Drain the sidecar too.";
@@ -47,6 +53,17 @@ final class MaintenanceMessages {
 
     private static String minimum(int required) {
         return ", and the minimum is " + required + "." + UNCHANGED + "Try again when more instances pass.";
+    }
+
+    static String notPassed(MaintenanceChange change) {
+        return "A check of " + (change.serviceId().isEmpty() ? "the node" : GoQuote.quote(change.serviceId()))
+                + " has no new success." + UNCHANGED
+                + "Allow more time than its interval, or than the pause between its heartbeats.";
+    }
+
+    static String cannotTellAge(MaintenanceChange change) {
+        return agent(change) + " runs a Praetor release before 0.10.0, which cannot tell the age of a result."
+                + UNCHANGED + UNCONDITIONALLY;
     }
 
     static String down(MaintenanceChange change) {

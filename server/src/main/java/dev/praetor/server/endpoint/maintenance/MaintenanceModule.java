@@ -10,11 +10,11 @@ import dev.praetor.server.module.ServerContext;
 import dev.praetor.server.module.ServerModule;
 
 /** Remote maintenance. */
-public record MaintenanceModule(MaintenanceOrders orders) implements ServerModule {
+public record MaintenanceModule(MaintenanceOrders orders, ServerResults results) implements ServerModule {
 
     @Override
     public void register(ModuleRegistry registry, ServerContext context) {
-        CatalogMaintenanceSet set = new CatalogMaintenanceSet(context, orders);
+        CatalogMaintenanceSet set = new CatalogMaintenanceSet(context, orders, results);
         registry.method(CatalogMethods.MAINTENANCE_SET, set);
         registry.method(CatalogMethods.MAINTENANCE_SET_GUARDED, set);
         registry.method(CatalogMethods.MAINTENANCE_UPDATE, (update, permissions) -> {

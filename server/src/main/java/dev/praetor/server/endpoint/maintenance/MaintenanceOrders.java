@@ -33,6 +33,9 @@ public final class MaintenanceOrders implements LeaderTask {
     enum Result {
         EXPIRED,
         DECLINED,
+        NOT_PASSED,
+        /** The agent has claimed an order without testing its condition. */
+        UNSUPPORTED,
         /** Declined after the claim, so the catalog may have shown the change for a moment. */
         ABANDONED,
         SAVED,
@@ -121,13 +124,21 @@ public final class MaintenanceOrders implements LeaderTask {
             return Reply.of(false);
         }
         return switch (update.step()) {
-            case MaintenanceUpdate.CLAIM -> claim(id);
+            case MaintenanceUpdate.CLAIM ->
+                entry.order().passedWithin() == null ? claim(id) : deny(id, Result.UNSUPPORTED);
+            case MaintenanceUpdate.CLAIM_PASSED -> claim(id);
+            case MaintenanceUpdate.NOT_PASSED -> deny(id, Result.NOT_PASSED);
             case MaintenanceUpdate.DECLINE ->
                 Reply.of(end(id, Stage.WAITING, Result.DECLINED) || end(id, Stage.CLAIMED, Result.ABANDONED));
             case MaintenanceUpdate.SAVED -> Reply.of(end(id, Stage.CLAIMED, Result.SAVED));
             case MaintenanceUpdate.UNSAVED -> Reply.of(end(id, Stage.CLAIMED, Result.UNSAVED));
             default -> Reply.of(false);
         };
+    }
+
+    private Reply<Boolean> deny(String id, Result result) {
+        end(id, Stage.WAITING, result);
+        return Reply.of(false);
     }
 
     private Reply<Boolean> claim(String id) {

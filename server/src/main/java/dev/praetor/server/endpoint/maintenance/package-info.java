@@ -26,6 +26,11 @@
  * result are in the catalog, so a new leader needs nothing else. A drain of the agent's own instance takes the same path,
  * because an agent that applied it first would stop the traffic before the leader could refuse. Such a request has its own
  * RPC method, which an older server rejects instead of ignoring the minimum.
+ *
+ * <p>The end of a drain can require recent successes ({@code PassedWithin}). The catalog cannot show those, because a
+ * status outlasts its program. So whoever runs the checks decides: the agent before its claim, or the leader for checks
+ * without an agent. The condition is an age, which needs no common clock: a delay on the way only makes it stricter. A
+ * refusal leaves no state behind, and {@code maint -wait} repeats the request with the time since it began.
  */
 @NullMarked
 package dev.praetor.server.endpoint.maintenance;

@@ -67,7 +67,7 @@ class MaintenanceModuleTest {
     void claimWritesTheCatalogAndConfirmationEndsTheRequest() {
         Call<MaintenanceReply> call = set("WEB1", "WEB-1", true, "disk");
         MaintenanceOrder order = order();
-        assertThat(order).isEqualTo(new MaintenanceOrder(order.id(), "web-1", "web", true, "disk"));
+        assertThat(order).isEqualTo(new MaintenanceOrder(order.id(), "web-1", "web", true, "disk", null));
         assertThat(read().removals()).isNull();
         assertThat(step(order, SAVED)).isFalse();
         assertThat(reason("web1")).isNull();
@@ -161,7 +161,7 @@ class MaintenanceModuleTest {
         MaintenanceOrders orders = new MaintenanceOrders(cluster.timers);
         orders.start(1);
         orders.stop();
-        MaintenanceOrder order = new MaintenanceOrder("1", "", "", true, "");
+        MaintenanceOrder order = new MaintenanceOrder("1", "", "", true, "", null);
         assertThatThrownBy(() -> orders.offer("web1", order, () -> {}, Reply::done))
                 .isInstanceOf(NotLeaderException.class);
     }
@@ -260,10 +260,26 @@ class MaintenanceModuleTest {
         assertThat(reason("web1")).isNull();
     }
 
+    @Test
+    void anAgentThatIgnoresTheConditionCannotEndTheDrain() {
+        drain();
+        MaintenanceOrder drain = order();
+        step(drain, CLAIM);
+        step(drain, SAVED);
+
+        Call<MaintenanceReply> call = leader.start(
+                CatalogMethods.MAINTENANCE_SET_GUARDED,
+                new MaintenanceRequest("", "web1", "web-1", false, "", 0, Duration.ofSeconds(1), TestServer.NO_TOKEN));
+
+        assertThat(step(order(), CLAIM)).isFalse();
+        assertThat(call.value().refusal()).contains("before 0.10.0");
+        assertThat(reason("web1")).isNotNull();
+    }
+
     private Call<MaintenanceReply> drainKeeping(String node, String id, int minPassing) {
         return leader.start(
                 CatalogMethods.MAINTENANCE_SET_GUARDED,
-                new MaintenanceRequest("", node, id, true, "", minPassing, TestServer.NO_TOKEN));
+                new MaintenanceRequest("", node, id, true, "", minPassing, null, TestServer.NO_TOKEN));
     }
 
     @Test
@@ -346,7 +362,7 @@ class MaintenanceModuleTest {
     private Call<MaintenanceReply> set(String node, String id, boolean enable, String reason) {
         return leader.start(
                 CatalogMethods.MAINTENANCE_SET,
-                new MaintenanceRequest("", node, id, enable, reason, 0, TestServer.NO_TOKEN));
+                new MaintenanceRequest("", node, id, enable, reason, 0, null, TestServer.NO_TOKEN));
     }
 
     private IndexedNodeServiceList read() {

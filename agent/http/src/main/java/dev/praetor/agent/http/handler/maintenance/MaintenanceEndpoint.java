@@ -52,7 +52,7 @@ public record MaintenanceEndpoint(Api api, UnaryOperator<String> nodeOfInstance)
         MaintenanceParameters.rejectMinPassing(request);
         String datacenter = body.datacenter().isEmpty() ? common.datacenter(request) : body.datacenter();
         boolean ownNode = body.node().equals(MaintenanceRequest.OWN_NODE) && datacenter.equals(api.datacenter());
-        boolean guarded = body.minPassing() > 0;
+        boolean guarded = body.isGuarded();
         MaintenanceRequest call = new MaintenanceRequest(
                 datacenter,
                 ownNode ? nodeOfInstance.apply(body.serviceId()) : body.node(),
@@ -60,6 +60,7 @@ public record MaintenanceEndpoint(Api api, UnaryOperator<String> nodeOfInstance)
                 body.enable(),
                 body.reason(),
                 body.minPassing(),
+                body.passedWithin(),
                 WriteRequest.reportingIndex(common.token(request)));
         return api.call(
                         guarded ? CatalogMethods.MAINTENANCE_SET_GUARDED : CatalogMethods.MAINTENANCE_SET,
@@ -76,7 +77,7 @@ public record MaintenanceEndpoint(Api api, UnaryOperator<String> nodeOfInstance)
                         501,
                         guarded
                                 ? "A server runs Consul or a Praetor release before 0.10.0, which cannot enforce"
-                                        + " MinPassing. Nothing was changed. Upgrade the servers."
+                                        + " MinPassing or PassedWithin. Nothing was changed. Upgrade the servers."
                                 : "The servers run Consul or a Praetor release before 0.8.0. Nothing was changed."
                                         + " Upgrade them, or run the maint command on the node itself.");
             case OUTCOME_UNKNOWN -> new HttpError(504, ErrorMessages.original(cause));
