@@ -1,10 +1,14 @@
-"""Fails the databases of examples/postgresql under writes. Runs in the example's directory, after its setup."""
+"""Fails the databases of examples/postgresql under writes. Runs in the example's directory, after its setup.
+
+Clients connect through HAProxy, or through PgBouncer if that is the argument.
+"""
 
 import json
 import os
 import shutil
 import signal
 import subprocess
+import sys
 import threading
 import time
 import urllib.request
@@ -13,6 +17,8 @@ from pathlib import Path
 DATA = Path("data").resolve()
 BIN = max(Path("/usr/lib/postgresql").glob("*/bin"))
 TOKEN = Path("server/management.token").read_text().strip()
+PROXY = sys.argv[1] if sys.argv[1:] else "HAProxy"
+PORT = {"HAProxy": 5441, "PgBouncer": 6432}[PROXY]
 AS_POSTGRES = ["setpriv", "--reuid=postgres", "--regid=postgres", "--clear-groups"]
 os.environ.update(PGPASSWORD="app-secret", PGCONNECT_TIMEOUT="2", CONSUL_HTTP_TOKEN=TOKEN)
 
@@ -75,9 +81,9 @@ def write(host, port):
         return ""
 
 
-def session(port=5441):
-    """Returns an open session through HAProxy, or None if it is rejected."""
-    command = [*psql("127.0.0.1", port), "-c", r"\echo open", "-c", "SELECT pg_sleep(600)"]
+def session():
+    """Returns an open session through the proxy, or None if it is rejected."""
+    command = [*psql("127.0.0.1", PORT), "-c", r"\echo open", "-c", "SELECT pg_sleep(600)"]
     process = subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL)
     return process if process.stdout.readline() else None
 
@@ -94,7 +100,7 @@ class Writer(threading.Thread):
         while not self.stopped:
             listed = lookup("primary")
             self.most_listed = max(self.most_listed, len(listed))
-            targets = [(host, 5440) for host in listed] if self.through_dns else [("127.0.0.1", 5441)]
+            targets = [(host, 5440) for host in listed] if self.through_dns else [("127.0.0.1", PORT)]
             self.servers += filter(None, [write(*target) for target in targets])
             time.sleep(0.1)
 
@@ -163,9 +169,9 @@ def fail_over(fault, old, new):
     begin(old)
     promote(new)
     promoted = time.monotonic()
-    wait("HAProxy closes the old session", lambda: open_session.poll() is not None)
-    wait("HAProxy reaches the new primary", lambda: write("127.0.0.1", 5441) == address(new))
-    print(f"{fault}: HAProxy moved {time.monotonic() - promoted:.1f} s after the promotion", flush=True)
+    wait("the proxy closes the old session", lambda: open_session.poll() is not None)
+    wait("the proxy reaches the new primary", lambda: write("127.0.0.1", PORT) == address(new))
+    print(f"{fault}: {PROXY} moved {time.monotonic() - promoted:.1f} s after the promotion", flush=True)
     for writer in writers:
         writer.wait_for(new)
     end(old)
@@ -213,14 +219,17 @@ def stale_replicas_leave(primary, first, second):
 
 
 def main():
-    wait("HAProxy", lambda: run(*psql("127.0.0.1", 5441), "-c", "CREATE TABLE log (server inet)").returncode == 0)
-    stale_replicas_leave(1, 2, 3)
-    full_primary_keeps_its_sessions(1)
+    wait(PROXY, lambda: run(*psql("127.0.0.1", PORT), "-c", "CREATE TABLE log (server inet)").returncode == 0)
+    if PROXY == "HAProxy":
+        stale_replicas_leave(1, 2, 3)
+        full_primary_keeps_its_sessions(1)
     primary = 1
     for fault in FAULTS:
         old, primary = primary, primary % 3 + 1
         fail_over(fault, old, primary)
         rebuild(primary, old, primary % 3 + 1)
+    if PROXY != "HAProxy":
+        return
 
     # Two promotions from one timeline tie.
     assert primary == 2

@@ -50,10 +50,7 @@ final class PostgresExampleTest {
     @ValueSource(booleans = {true, false})
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void noWriteReachesAnOldPrimary(boolean agentless) throws IOException, InterruptedException {
-        List.of("haproxy", "iptables", "python3").forEach(ExternalProgram::require);
-        try (InputStream script = Objects.requireNonNull(getClass().getResourceAsStream("/postgresql/failover.py"))) {
-            Files.copy(script, directory.resolve("failover.py"));
-        }
+        ExternalProgram.require("haproxy");
         edit("databases.sh", "fsync = off", "fsync = off\nmax_connections = 20");
         edit("services.hcl", "\"replica\"\n", "\"replica\"\n max_lag = \"1s\"\n");
         // Neither setting may hide the facts that the checks report.
@@ -63,11 +60,25 @@ final class PostgresExampleTest {
             edit("agentless.hcl", "agent_api = true", "");
             setup = setup.replace("health/node/agentless", "health/state/any");
         }
+        failOver(setup + "<!-- run: haproxy -q -db -f haproxy.cfg & -->\n", "HAProxy");
+    }
+
+    @Test
+    @Timeout(value = 10, unit = TimeUnit.MINUTES)
+    void pgBouncerLeavesAFailedPrimary() throws IOException, InterruptedException {
+        String recipe = pgBouncerRecipe().text();
+        failOver(setup() + recipe.substring(0, recipe.indexOf("## Promote a replica")), "PgBouncer");
+    }
+
+    private void failOver(String setup, String proxy) throws IOException, InterruptedException {
+        List.of("iptables", "python3").forEach(ExternalProgram::require);
+        try (InputStream script = Objects.requireNonNull(getClass().getResourceAsStream("/postgresql/failover.py"))) {
+            Files.copy(script, directory.resolve("failover.py"));
+        }
         String page = setup + """
-            <!-- run: haproxy -q -db -f haproxy.cfg & -->
-            <!-- run: python3 failover.py >failover.log -->
+            <!-- run: python3 failover.py %s >failover.log -->
             <!-- run: ./databases.sh remove -->
-            """;
+            """.formatted(proxy);
 
         PageRun.check("the example's setup + failover.py", page, directory, ExpectedOutput::matches);
         System.out.print(Files.readString(directory.resolve("failover.log")));
@@ -85,11 +96,15 @@ final class PostgresExampleTest {
 
     @Test
     void pgBouncerFollowsAPromotionThroughConsulTemplate() throws IOException, InterruptedException {
+        ManualRun page = pgBouncerRecipe();
+
+        PageRun.check("the example's setup + " + page, setup() + page.text(), directory, ExpectedOutput::matches);
+    }
+
+    private ManualRun pgBouncerRecipe() throws IOException {
         Path binary = Path.of(IntegrationsTest.binary("consul_template")).toAbsolutePath();
         Prerequisites.requireInstalled(Files.isExecutable(Path.of("/usr/sbin/pgbouncer")), "PgBouncer");
         Files.createSymbolicLink(Files.createDirectory(directory.resolve("bin")).resolve("consul-template"), binary);
-        ManualRun page = ManualRun.selected("postgresql").getFirst();
-
-        PageRun.check("the example's setup + " + page, setup() + page.text(), directory, ExpectedOutput::matches);
+        return ManualRun.selected("postgresql").getFirst();
     }
 }
