@@ -90,6 +90,13 @@ public final class KvMirrorCommand implements Command {
             throws ClientException, IOException, InterruptedException {
         Permissions permissions = Permissions.parse(perms.get());
         ConsulClient agent = requests.connectRereadingToken(terminal);
+        if (!serviceId.get().isEmpty() && node.get().isEmpty()) {
+            try {
+                agent.requireOneAgent();
+            } catch (ClientException e) {
+                throw new ClientException(e.getMessage() + ", or name the instance's node with -node");
+            }
+        }
         try (Versions versions = new Versions(directory, permissions);
                 OwnedTimers timers = new SleepingTimers("mirror-timers")) {
             MirrorLog log = new MirrorLog(terminal);

@@ -366,6 +366,13 @@ class KvMirrorTest {
         assertThat(once(1)).contains("another mirror is using the directory");
     }
 
+    @Test
+    void anInstanceOfOneAgentNeedsOneAddress() {
+        assertThat(once(1, "-service-id=web", "-http-addr=" + agent.address() + "," + agent.address()))
+                .contains("2 addresses were given", "-node");
+        assertThat(mirror.directory()).doesNotExist();
+    }
+
     @ParameterizedTest
     @CsvSource({
         "-perms=0680, invalid -perms \"0680\"",
