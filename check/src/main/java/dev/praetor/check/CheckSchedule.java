@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A regular probe is <i>overdue</i> once it has taken {@linkplain ResponseTimes#patience much longer than usual}, until
  * it ends or an early probe succeeds. The program may hang or only be busy, so the schedule leaves the consequence to the leader.
+ * A check that is registered again starts overdue if its predecessor was.
  *
  * <p><b>The invariant.</b> The regular probes run at the same times, and find the same program, as without early probes.
  * They therefore also stay spread over their interval, even if all checks start or crash together.
@@ -60,12 +61,20 @@ public final class CheckSchedule {
         OVERDUE
     }
 
+    /** Which regular probes can become overdue. */
+    private enum Watch {
+        NONE,
+        /** Those whose delay is evidence against the instance. */
+        SUSPICIOUS,
+        /** On a server, any overdue probe starts the second opinion. */
+        ALL
+    }
+
     private final long interval;
-    private final boolean watchesDelay;
+    private final Watch watch;
     private final boolean probesWhileOverdue;
-    private final ResponseTimes times = new ResponseTimes();
     private final Assessment assessment;
-    private final DatabaseResults database = new DatabaseResults();
+    private final DatabaseResults database;
     private final ListenerHistory port;
     private final @Nullable EarlyProbeLimit limit;
     private final EarlyProbeLimit.Allowance allowance;
@@ -84,21 +93,31 @@ public final class CheckSchedule {
     private boolean earlyRuns;
     private boolean superseded;
 
+    private ResponseTimes times;
     private long startedAt;
     private Delay delay = Delay.IGNORED;
 
     private CheckSchedule(
-            Probe probe, Assessment assessment, boolean keepsListening, @Nullable EarlyProbeLimit limit, long now) {
+            Probe probe,
+            Assessment assessment,
+            Handover earlier,
+            boolean onServer,
+            @Nullable EarlyProbeLimit limit,
+            long now) {
         this.interval = probe.interval().compareTo(MAXIMUM_INTERVAL) > 0
                 ? MAXIMUM_INTERVAL.toNanos()
                 : Math.max(probe.interval().toNanos(), MINIMUM_INTERVAL.toNanos());
         this.assessment = assessment;
-        this.port = new ListenerHistory(keepsListening || assessment.isSuspect(), now);
+        this.database = new DatabaseResults(earlier.successes() > 0);
+        this.times = earlier.times();
+        this.port = new ListenerHistory(earlier.keepsListening() || assessment.isSuspect(), now);
         this.limit = CheckKind.running(probe).runsCommand() ? null : limit;
         // Silence is a success for a UDP probe.
-        this.watchesDelay = limit != null && CheckKind.running(probe) != CheckKind.UDP;
+        boolean expectsResponse = CheckKind.running(probe) != CheckKind.UDP;
+        this.watch =
+                !expectsResponse ? Watch.NONE : onServer ? Watch.ALL : limit == null ? Watch.NONE : Watch.SUSPICIOUS;
         this.probesWhileOverdue =
-                this.limit != null && probe.effectiveTimeout().compareTo(Duration.ofNanos(interval)) <= 0;
+                !onServer && this.limit != null && probe.effectiveTimeout().compareTo(Duration.ofNanos(interval)) <= 0;
         this.allowance = new EarlyProbeLimit.Allowance(now);
         this.heldUntil = now;
         this.repeatsUntil = now;
@@ -121,7 +140,8 @@ public final class CheckSchedule {
             RandomGenerator random,
             long now) {
         Assessment assessment = Assessment.registered(probe, status, earlier.successes(), suspicion);
-        CheckSchedule schedule = new CheckSchedule(probe, assessment, earlier.keepsListening(), limit, now);
+        CheckSchedule schedule = new CheckSchedule(probe, assessment, earlier, false, limit, now);
+        schedule.delay = earlier.overdue() && schedule.watchesDelay() ? Delay.OVERDUE : Delay.IGNORED;
         boolean command = CheckKind.running(probe).runsCommand();
         long drawn =
                 random.nextLong(command ? Math.min(schedule.interval, MAX_FIRST_COMMAND_DELAY) : schedule.interval);
@@ -143,7 +163,8 @@ public final class CheckSchedule {
     /** Returns the schedule of a check that shows a saved status. That may be outdated, so it is probed within a second. */
     public static CheckSchedule resumed(
             Probe probe, String status, @Nullable EarlyProbeLimit limit, RandomGenerator random, long now) {
-        CheckSchedule schedule = new CheckSchedule(probe, Assessment.resumed(probe, status), false, limit, now);
+        CheckSchedule schedule =
+                new CheckSchedule(probe, Assessment.resumed(probe, status), Handover.NONE, false, limit, now);
         schedule.regularAt = now + random.nextLong(SECOND);
         return schedule;
     }
@@ -161,7 +182,7 @@ public final class CheckSchedule {
         Assessment assessment = status.isEmpty()
                 ? Assessment.registered(probe, HealthCheck.CRITICAL, 0, null)
                 : Assessment.resumed(probe, status);
-        CheckSchedule schedule = new CheckSchedule(probe, assessment, false, limit, start);
+        CheckSchedule schedule = new CheckSchedule(probe, assessment, Handover.NONE, true, limit, start);
         schedule.regularAt = start;
         if (limit != null) {
             schedule.regularAt += status.equals(HealthCheck.PASSING)
@@ -174,7 +195,7 @@ public final class CheckSchedule {
     }
 
     public Handover handover() {
-        return new Handover(assessment.successes(), port.keepsListening());
+        return new Handover(assessment.successes(), port.keepsListening(), times, isOverdue());
     }
 
     /** Returns whether {@link #onListener} can have an effect. */
@@ -186,9 +207,20 @@ public final class CheckSchedule {
         return delay == Delay.OVERDUE;
     }
 
-    /** Returns the time after which a probe is overdue, for a caller that runs one probe at a time and watches it itself. */
-    public long patienceNanos() {
-        return times.patience();
+    /**
+     * Records how long the running probe has taken, and returns whether it has just become overdue. {@link #begin} does that
+     * too, but a server's probe may first wait for its turn, which must not count.
+     */
+    public boolean onRunning(long elapsedNanos) {
+        if (delay != Delay.WATCHED || elapsedNanos < times.patience()) {
+            return false;
+        }
+        delay = Delay.OVERDUE;
+        return true;
+    }
+
+    private boolean watchesDelay() {
+        return watch == Watch.ALL || (watch == Watch.SUSPICIOUS && suspectsDelay());
     }
 
     /** Returns whether an overdue probe is evidence against the instance. Without an earlier success, it may be usual. */
@@ -224,15 +256,14 @@ public final class CheckSchedule {
             superseded = earlyRuns;
             startedAt = now;
             pendingAt = now + SECOND / 2;
-            delay = watchesDelay && suspectsDelay() ? Delay.WATCHED : Delay.IGNORED;
+            if (!isOverdue()) {
+                delay = watchesDelay() ? Delay.WATCHED : Delay.IGNORED;
+            }
             return ProbeReason.REGULAR;
         }
-        if (delay == Delay.WATCHED && now - startedAt >= times.patience()) {
-            delay = Delay.OVERDUE;
-            if (probesWhileOverdue) {
-                repeatsFrom = now - SECOND;
-                schedule(ProbeReason.REPEAT, now);
-            }
+        if (onRunning(now - startedAt) && probesWhileOverdue) {
+            repeatsFrom = now - SECOND;
+            schedule(ProbeReason.REPEAT, now);
         }
         ProbeReason reason = pending;
         if (reason == null || limit == null || now - pendingAt < 0) {
@@ -264,7 +295,7 @@ public final class CheckSchedule {
             shift = 0;
             delay = Delay.IGNORED;
             if (!failed) {
-                times.add(now - startedAt);
+                times = times.with(now - startedAt);
             }
             update = assessment.onRegular(result);
         } else {

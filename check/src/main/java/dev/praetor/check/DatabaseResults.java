@@ -12,18 +12,25 @@ final class DatabaseResults {
      */
     static final Duration REPLICA_GRACE = Duration.ofSeconds(10);
 
+    private boolean healthyBefore;
     private boolean behind;
     private long reportFrom;
+
+    /** @param healthyBefore whether the check's predecessor was healthy, although this one may start critical */
+    DatabaseResults(boolean healthyBefore) {
+        this.healthyBefore = healthyBefore;
+    }
 
     /** @param critical whether the check was critical before this result */
     CheckResult interpret(CheckResult result, boolean critical, long now) {
         String output = result.output();
+        healthyBefore &= output.endsWith(PostgresProber.FULL);
         if (!output.startsWith("PostgreSQL ")) {
             return result;
         }
         if (output.endsWith(PostgresProber.FULL)) {
             // The server still serves its sessions, but its role is unknown. A warning would drop it from ?passing.
-            return critical ? result : CheckResult.passing(output);
+            return critical && !healthyBefore ? result : CheckResult.passing(output);
         }
         DatabaseReport report = DatabaseReport.in(output);
         if (report == null || !report.isBehind()) {

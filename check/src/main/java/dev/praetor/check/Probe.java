@@ -137,6 +137,20 @@ public record Probe(
                 : this;
     }
 
+    /** Returns the settings for a single probe, whose result is not compared with others. */
+    public Probe withoutThresholds() {
+        return ProbeBuilder.from(this)
+                .successBeforePassing(0)
+                .failuresBeforeWarning(0)
+                .failuresBeforeCritical(0)
+                .build();
+    }
+
+    /** Returns whether an agent saves whether this check was healthy, because one probe after a crash may not show that. */
+    public boolean needsHealthMemory() {
+        return successBeforePassing > 1 || CheckKind.running(this) == CheckKind.POSTGRESQL;
+    }
+
     /** Returns the name to send with SNI and to verify. */
     String serverName(HostPort target) {
         return tlsServerName.isEmpty() ? target.host() : tlsServerName;

@@ -2,8 +2,14 @@ package dev.praetor.check;
 
 import java.time.Duration;
 
-/** The durations of one check's successful regular probes, in nanoseconds. Pure; owned by a {@link CheckSchedule}. */
-final class ResponseTimes {
+/**
+ * The durations of one check's successful regular probes, in nanoseconds.
+ *
+ * @param fastest 0 if no probe has succeeded. At most a second counts, in case the only success stalled
+ */
+public record ResponseTimes(long fastest, long average) {
+
+    static final ResponseTimes UNKNOWN = new ResponseTimes(0, 0);
 
     private static final long SECOND = Duration.ofSeconds(1).toNanos();
     private static final int OVERDUE_FACTOR = 4;
@@ -11,22 +17,15 @@ final class ResponseTimes {
     /** One pause hardly changes the average, whereas a program that has become slow is soon left alone. */
     private static final int AVERAGED_PROBES = 8;
 
-    private long fastest;
-    private long average;
-
-    void add(long duration) {
+    ResponseTimes with(long duration) {
         long positive = Math.max(1, duration);
-        fastest = Math.min(isKnown() ? fastest : SECOND, positive);
-        average = isKnown() ? average + (positive - average) / AVERAGED_PROBES : positive;
+        return new ResponseTimes(
+                Math.min(isKnown() ? fastest : SECOND, positive),
+                isKnown() ? average + (positive - average) / AVERAGED_PROBES : positive);
     }
 
     boolean isKnown() {
         return average > 0;
-    }
-
-    /** Returns 0 if no probe has succeeded. At most a second counts, in case the only success stalled. */
-    long fastest() {
-        return fastest;
     }
 
     /** Returns the time after which a probe is overdue. */

@@ -150,6 +150,28 @@ class CheckScheduleTest {
         return new Instance(CheckSchedule.onAgent(probe, CRITICAL, null, earlier, limit, random, nanos()));
     }
 
+    @Test
+    void aHungProgramStaysOverdueWhenItIsRegisteredAgain() {
+        String fields = TCP + "\"Interval\":\"10s\"";
+        Instance first = start(fields).set(true, true);
+        advance(30_000);
+        first.latency = 60_000;
+        advance(12_000);
+        assertThat(first.schedule.isOverdue()).isTrue();
+
+        Probe probe = Definitions.of(fields).probe();
+        Handover handover = first.schedule.handover();
+        Instance hung = new Instance(CheckSchedule.onAgent(probe, PASSING, null, handover, limit, random, nanos()));
+        Instance fixed = new Instance(CheckSchedule.onAgent(probe, PASSING, null, handover, limit, random, nanos()));
+        hung.latency = 60_000;
+        fixed.set(true, true);
+        for (int step = 0; step < 24; step++) {
+            assertThat(hung.schedule.isOverdue()).isTrue();
+            advance(500);
+        }
+        assertThat(fixed.schedule.isOverdue()).isFalse();
+    }
+
     /** Returns an instance two seconds after its start. */
     private Instance startPassing(String fields) {
         Instance instance = start(fields, Handover.WARMED_UP).set(true, true);

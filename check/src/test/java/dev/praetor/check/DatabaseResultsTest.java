@@ -13,13 +13,22 @@ class DatabaseResultsTest {
             CheckResult.passing(START + "Success (replica), system 7, not streaming");
     private static final CheckResult WITHHELD = CheckResult.passing(START + "Success (replica), not streaming");
 
-    private final DatabaseResults results = new DatabaseResults();
+    private final DatabaseResults results = new DatabaseResults(false);
 
     @Test
     void fullServerKeepsItsStatus() {
         CheckResult full = CheckResult.critical(START + PostgresProber.FULL);
         assertThat(results.interpret(full, false, 0)).isEqualTo(CheckResult.passing(full.output()));
         assertThat(results.interpret(full, true, 0)).isEqualTo(full);
+    }
+
+    @Test
+    void fullServerKeepsItsRoleFromBeforeACrashUntilAnotherResult() {
+        CheckResult full = CheckResult.critical(START + PostgresProber.FULL);
+        DatabaseResults restarted = new DatabaseResults(true);
+        assertThat(restarted.interpret(full, true, 0).status()).isEqualTo("passing");
+        restarted.interpret(CheckResult.critical(START + "connection refused"), true, 0);
+        assertThat(restarted.interpret(full, true, 0)).isEqualTo(full);
     }
 
     @Test

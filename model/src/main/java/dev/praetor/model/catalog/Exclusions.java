@@ -12,6 +12,13 @@ public final class Exclusions {
         return checkId.startsWith(PREFIX);
     }
 
+    /** Returns the ID of the check behind an exclusion. A sidecar's exclusion has the sidecar's ID as a suffix. */
+    public static String markedBy(HealthCheck exclusion) {
+        String id = exclusion.checkId().substring(PREFIX.length());
+        String suffix = "@" + exclusion.serviceId();
+        return id.endsWith(suffix) ? id.substring(0, id.length() - suffix.length()) : id;
+    }
+
     public static HealthCheck of(String node, String serviceId, String checkId, String reason) {
         return new HealthCheckBuilder()
                 .node(node)

@@ -13,6 +13,7 @@ import dev.praetor.state.catalog.CatalogLimits;
 import dev.praetor.state.command.ApplyError;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.command.CommandRejectedException;
+import dev.praetor.state.database.DatabaseTables;
 import dev.praetor.state.kv.KeyTables;
 import dev.praetor.state.kv.Tombstone;
 import dev.praetor.state.machine.StateMachine;
@@ -80,7 +81,8 @@ record Growth(long bytes, Kind kind) {
     }
 
     private static Kind kindOf(List<Change<?>> changes, StateSnapshot state) {
-        if (!changes.stream().allMatch(change -> addsNoData(change, state))) {
+        if (!changes.stream()
+                .allMatch(change -> DatabaseTables.includes(change.table()) || addsNoData(change, state))) {
             return Kind.DATA;
         }
         if (changes.stream().anyMatch(change -> change.after() instanceof ImportedService)) {

@@ -1,7 +1,6 @@
 package dev.praetor.server.probe;
 
 import dev.praetor.base.time.Timers;
-import dev.praetor.check.CheckKind;
 import dev.praetor.check.CheckResult;
 import dev.praetor.check.CheckSchedule;
 import dev.praetor.check.CheckType;
@@ -46,9 +45,6 @@ final class ProbeJob {
 
     private final String definition;
 
-    /** Silence is a success for a UDP probe. */
-    private final boolean expectsResponse;
-
     private final CheckSchedule schedule;
     private ProbeReason running = ProbeReason.REGULAR;
     private String reportedStatus = "";
@@ -58,14 +54,12 @@ final class ProbeJob {
     private String reportedDatabase = "";
 
     private long reportedNanos;
-    private boolean overdue;
 
     /** @param decoded the order's definition, which is valid */
     ProbeJob(ProbeOrder order, CheckType decoded, CheckSchedule schedule) {
         id = order.id();
         once = order.once();
         definition = order.definition();
-        expectsResponse = CheckKind.running(decoded.probe()) != CheckKind.UDP;
         runBytes = 2 * HeapSize.of(decoded);
         this.schedule = schedule;
     }
@@ -87,19 +81,11 @@ final class ProbeJob {
     /** Returns the news for the leader if the run has just become overdue, and otherwise null. */
     @Nullable
     ProbeDelay onRunning(long elapsedNanos) {
-        if (overdue || !expectsResponse || running != ProbeReason.REGULAR || elapsedNanos < schedule.patienceNanos()) {
-            return null;
-        }
-        overdue = true;
-        return new ProbeDelay(id, true, schedule.suspectsDelay());
+        return schedule.onRunning(elapsedNanos) ? new ProbeDelay(id, true, schedule.suspectsDelay()) : null;
     }
 
-    /** Returns the news for the leader if the run that has ended was overdue, and otherwise null. */
-    @Nullable
-    ProbeDelay onEnd() {
-        boolean wasOverdue = overdue;
-        overdue = false;
-        return wasOverdue ? new ProbeDelay(id, false, false) : null;
+    boolean isOverdue() {
+        return schedule.isOverdue();
     }
 
     /** Decodes the definition for one run. */
@@ -116,7 +102,7 @@ final class ProbeJob {
     /** Records a result, and returns null if the leader does not need it. */
     @Nullable
     ProbeReport report(CheckResult result, long nowNanos, Duration updateInterval, int outputMaxSize) {
-        CheckUpdate update = once ? CheckUpdate.of(result) : schedule.finish(running, result, nowNanos);
+        CheckUpdate update = schedule.finish(running, result, nowNanos);
         CheckResult shown = update == null ? null : update.shown();
         if (shown == null) {
             return null;

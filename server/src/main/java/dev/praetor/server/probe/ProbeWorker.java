@@ -147,7 +147,7 @@ final class ProbeWorker {
         Duration interval = definition.probe().interval();
         Duration delay = order.once() ? Duration.ZERO : order.delayed() ? interval : firstDelay(interval);
         CheckSchedule schedule = CheckSchedule.onServer(
-                definition.probe(),
+                order.once() ? definition.probe().withoutThresholds() : definition.probe(),
                 order.status(),
                 order.registered() ? earlyProbes : null,
                 clock.nanoTime() + delay.toNanos());
@@ -218,6 +218,7 @@ final class ProbeWorker {
             return;
         }
         turns.remove(job);
+        boolean wasOverdue = job.isOverdue();
         ProbeReport report = job.report(result, clock.nanoTime(), updateInterval, maximum);
         if (!job.once) {
             scheduleNext(job);
@@ -225,7 +226,7 @@ final class ProbeWorker {
         if (report != null) {
             unsent.put(report);
         }
-        reportDelay(job.onEnd());
+        reportDelay(wasOverdue ? new ProbeDelay(job.id, false, false) : null);
     }
 
     private synchronized void reportDelay(@Nullable ProbeDelay delay) {

@@ -26,8 +26,8 @@
  *   <li><b>A mark does not outlive its cause.</b> Every doubt has a lease, which its source renews. A new leader gives
  *       the marks that it finds one short lease. Snapshots omit marks, and none is written while a downgrade is possible.
  *   <li><b>The instance does not return between its mark and its failure.</b> So a probe that fails only lets its lease
- *       run out. The mark goes as soon as the catalog has the failure. The exception is a check that starts again, as
- *       after a new registration: it has no response times yet, so only its timeout removes the instance.
+ *       run out. The mark goes as soon as the catalog has the failure. The exception is a check that moves to another server,
+ *       or that a server starts with a new definition: it has no response times yet, so only its timeout removes the instance.
  *   <li><b>False suspicions cause few writes.</b> A doubt must last for a moment before it counts, which lets a second
  *       probe or a refutation arrive. Each false one doubles that time for its check.
  * </ul>

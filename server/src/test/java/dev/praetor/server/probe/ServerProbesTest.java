@@ -8,6 +8,7 @@ import dev.praetor.check.ProbeBuilder;
 import dev.praetor.model.agentless.Agentless;
 import dev.praetor.model.agentless.AgentlessSettings;
 import dev.praetor.model.agentless.CheckHeartbeat;
+import dev.praetor.model.agentless.ClusterDeregistration;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.explain.ExplainHealthRequest;
 import dev.praetor.model.maintenance.MaintenanceRequest;
@@ -152,8 +153,10 @@ class ServerProbesTest {
     /** Returns the refusal, which is empty if the drain has ended. */
     private String endDrain(String node, String id, int seconds) {
         return probes.leader()
-                .call(CatalogMethods.MAINTENANCE_SET_GUARDED,
-                        new MaintenanceRequest("", node, id, false, "", 0, Duration.ofSeconds(seconds), TestServer.NO_TOKEN))
+                .call(
+                        CatalogMethods.MAINTENANCE_SET_GUARDED,
+                        new MaintenanceRequest(
+                                "", node, id, false, "", 0, Duration.ofSeconds(seconds), TestServer.NO_TOKEN))
                 .refusal();
     }
 
@@ -180,7 +183,8 @@ class ServerProbesTest {
         probes.register("web", new ProbeBuilder().ttl(Duration.ofHours(1)), "passing");
         assertThat(endDrain(Agentless.NODE, "web", 60)).contains("no new success");
 
-        probes.leader().call(AgentlessMethods.UPDATE, new CheckHeartbeat("", "web", "passing", "", TestServer.NO_TOKEN));
+        probes.leader()
+                .call(AgentlessMethods.UPDATE, new CheckHeartbeat("", "web", "passing", "", TestServer.NO_TOKEN));
         probes.advance(2);
         assertThat(endDrain(Agentless.NODE, "web", 1)).contains("no new success");
         assertThat(endDrain(Agentless.NODE, "web", 3)).isEmpty();
@@ -195,6 +199,34 @@ class ServerProbesTest {
         probes.advance(2);
         assertThat(endDrain("ours", "", 3)).isEmpty();
         assertThat(endDrain("theirs", "", 3)).contains("do not run");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void aFullDatabaseConfirmsNoFailure(int cutOff) {
+        probes.register("web");
+        probes.advance(5);
+        CheckResult full =
+                CheckResult.critical("PostgreSQL db:5432: no connection slot is free for the check (SQLSTATE 53300)");
+        probes.targets = (server, _) -> server == cutOff ? DOWN : full;
+        probes.advance(6);
+        assertThat(probes.check("web").status()).isEqualTo("passing");
+    }
+
+    @Test
+    void theAgentApiCannotDeregisterAnExclusion() {
+        probes.register("db", new ProbeBuilder().postgreSQL("postgres://u@db/x").role("primary"));
+        for (int timeline : new int[] {2, 1}) {
+            String output =
+                    "PostgreSQL db:5432: Success (primary), system 7, timeline %1$d, started %1$d".formatted(timeline);
+            probes.targets = (_, _) -> CheckResult.passing(output);
+            probes.advance(5);
+        }
+        assertThat(probes.checks()).extracting(HealthCheck::checkId).contains("_excluded:db");
+
+        ClusterDeregistration request = new ClusterDeregistration("", "", "_excluded:db", TestServer.NO_TOKEN);
+        assertThat(probes.leader().call(AgentlessMethods.DEREGISTER, request)).isFalse();
+        assertThat(probes.checks()).extracting(HealthCheck::checkId).contains("_excluded:db");
     }
 
     private void silence(String target, int... servers) {

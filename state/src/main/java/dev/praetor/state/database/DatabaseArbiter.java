@@ -62,7 +62,8 @@ public final class DatabaseArbiter {
             return;
         }
         DatabaseArbiter arbiter = new DatabaseArbiter(transaction);
-        // The facts from before a restore stand in for outputs that have none, unless their checks are gone.
+        // A restored output may lack facts, as a full server's does. So keep the known facts of the checks that still
+        // exist.
         for (Database known :
                 transaction.table(DATABASES).rows().prefix(new byte[0]).toList()) {
             arbiter.record(known.node(), known.serviceId(), known.checkId());

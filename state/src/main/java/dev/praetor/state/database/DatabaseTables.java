@@ -55,6 +55,11 @@ public final class DatabaseTables {
 
     private DatabaseTables() {}
 
+    /** Returns whether a table is one of these. Checks and a fixed limit bound their rows. */
+    public static boolean includes(Table<?> table) {
+        return table.equals(DATABASES) || table.equals(TIMELINES);
+    }
+
     static byte[] databaseKey(String node, String serviceId, String checkId) {
         return new KeyBuilder().name(node).name(serviceId).name(checkId).build();
     }

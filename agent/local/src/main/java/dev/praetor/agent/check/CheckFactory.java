@@ -163,7 +163,7 @@ public final class CheckFactory {
                                 CheckLog.SILENT)
                         .probe(),
                 port,
-                probe.successBeforePassing() > 1
+                probe.needsHealthMemory()
                         ? updates.andThen(new HealthMemory(check.id(), lastStatus, this::persist))
                         : updates,
                 delays,

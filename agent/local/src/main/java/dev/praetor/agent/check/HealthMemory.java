@@ -7,9 +7,9 @@ import dev.praetor.model.catalog.HealthCheck;
 import java.util.function.Consumer;
 
 /**
- * Saves whether a check with a success threshold is critical, so that a warmed-up instance need not reach the threshold
- * again after the agent's restart. The saved state has no deadline, so it never becomes the check's status. Calls must not
- * overlap.
+ * Saves whether a check is critical. After the agent's restart, a warmed-up instance then need not reach its success threshold
+ * again, and a full database keeps its role. The saved state has no deadline, so it never becomes the check's status. Calls
+ * must not overlap.
  */
 final class HealthMemory implements Consumer<CheckUpdate> {
 

@@ -80,6 +80,9 @@ final class PeriodicCheck implements RunningCheck {
 
     @Override
     public synchronized void start() {
+        if (schedule.isOverdue()) {
+            delays.overdue(check.id());
+        }
         setTimer();
     }
 

@@ -133,19 +133,20 @@ final class Restoration {
 
     /**
      * Like {@link #stateOf}, but also returns the earlier status of a probe that starts critical although it was healthy. Consul
-     * stores no such status, so a persisted check without one counts as healthy.
+     * stores no such status, so a persisted check without one counts as healthy, unless it is a database, whose role must be known.
      */
     @Nullable
     CheckState lastResultOf(LocalCheck check) {
         CheckState state = stateOf(check);
         if (state != null
-                || check.type().probe().successBeforePassing() <= 1
+                || !check.type().probe().needsHealthMemory()
                 || !check.kind().isProbe()) {
             return state;
         }
         CheckState last = states.get(check.id());
-        boolean healthy =
-                last == null ? check.origin() == Origin.API : !last.status().equals(HealthCheck.CRITICAL);
+        boolean healthy = last == null
+                ? check.origin() == Origin.API && check.kind() != CheckKind.POSTGRESQL
+                : !last.status().equals(HealthCheck.CRITICAL);
         return healthy && check.check().isCritical() ? new CheckState(check.id(), "", HealthCheck.PASSING, 0) : null;
     }
 

@@ -95,6 +95,23 @@ class RestartTest {
     }
 
     @Test
+    void aDatabaseIsRememberedAsHealthyOnlyIfThatWasSaved() throws Exception {
+        restart(List.of());
+        registrar
+                .registerService(ServiceRulesTest.service("""
+                    {"Name": "db", "Check": {"PostgreSQL": "postgres://u@db/x", "Role": "primary", "Interval": "1s"}}\
+                    """), "", Origin.API, false)
+                .await();
+        restart(List.of());
+        assertThat(runners.calls).containsExactly("start service:db");
+
+        store.write(List.of(new StoreChange.PutState(new CheckState("service:db", "", "passing", 0))))
+                .await();
+        restart(List.of());
+        assertThat(runners.calls).containsExactly("resume service:db");
+    }
+
+    @Test
     void aDamagedPortFileIsReplaced() throws Exception {
         Files.writeString(directory.resolve("assigned-ports.json"), "{\"Sidec");
         restart(meshed(true, "db"));

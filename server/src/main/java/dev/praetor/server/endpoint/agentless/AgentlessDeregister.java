@@ -3,6 +3,7 @@ package dev.praetor.server.endpoint.agentless;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.agentless.Agentless;
 import dev.praetor.model.agentless.ClusterDeregistration;
+import dev.praetor.model.catalog.Exclusions;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.request.DeregisterRequest;
 import dev.praetor.protocol.RpcResponse;
@@ -25,7 +26,8 @@ record AgentlessDeregister(Proposals proposals) implements TicketedWrite<Cluster
         StateSnapshot state = proposals.state();
         String serviceId = request.serviceId();
         String checkId = request.checkId();
-        HealthCheck check = CatalogReads.check(state, Agentless.NODE, checkId);
+        // As on an agent, an exclusion is unknown here. Removing it would list an old primary again.
+        HealthCheck check = Exclusions.isId(checkId) ? null : CatalogReads.check(state, Agentless.NODE, checkId);
         if (serviceId.isEmpty() ? check == null : CatalogReads.service(state, Agentless.NODE, serviceId) == null) {
             return Reply.of(Responses.unshared(false));
         }

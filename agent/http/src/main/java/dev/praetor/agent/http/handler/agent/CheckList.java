@@ -10,6 +10,7 @@ import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.agentless.OwnedInstance;
 import dev.praetor.model.agentless.OwnedInstances;
+import dev.praetor.model.catalog.Exclusions;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.HealthCheckBuilder;
 import dev.praetor.model.catalog.HealthCheckCodec;
@@ -39,8 +40,9 @@ public record CheckList(LocalApi api) implements Handler {
     private Response response(OwnedInstances owned, Filter<HealthCheck> filter, Permissions permissions) {
         Map<String, HealthCheck> checks = new TreeMap<>(Maps::compare);
         for (OwnedInstance instance : owned.instancesOrEmpty()) {
-            // An agent's checks have no indexes.
-            instance.checksOrEmpty()
+            // An agent's checks have no indexes, and exclusions exist only in the catalog.
+            instance.checksOrEmpty().stream()
+                    .filter(check -> !Exclusions.isId(check.checkId()))
                     .forEach(check -> checks.put(
                             check.checkId(),
                             HealthCheckBuilder.from(check)
