@@ -32,6 +32,9 @@ final class HashJob {
     /** A fraction of a millisecond of work, which a request hardly notices. */
     private static final long MIN_STEP_BYTES = 64 << 10;
 
+    /** A step of some milliseconds, for an operator who waits for the result. */
+    private static final long HURRIED_STEP_BYTES = 4 << 20;
+
     /** A state of a gigabyte or more takes larger steps, so that it finishes in time. */
     private static final long MAX_STEPS = 16_000;
 
@@ -56,6 +59,7 @@ final class HashJob {
     private volatile @Nullable Map<String, String> hashes;
     private volatile String error = "";
     private volatile boolean concluded;
+    private volatile boolean hurried;
 
     /** Owned by the apply thread. */
     private long retainedBytes;
@@ -96,6 +100,15 @@ final class HashJob {
     /** Records that this server needs no more hashes from its peers. */
     void conclude() {
         concluded = true;
+    }
+
+    /** Takes larger steps from now on, because somebody is waiting. */
+    void hurry() {
+        hurried = true;
+    }
+
+    boolean isHurried() {
+        return hurried;
     }
 
     /** Returns whether this was the first call. */
@@ -171,7 +184,7 @@ final class HashJob {
             return;
         }
         try {
-            Map<String, String> result = current.step(stepBytes);
+            Map<String, String> result = current.step(hurried ? Math.max(stepBytes, HURRIED_STEP_BYTES) : stepBytes);
             if (result == null) {
                 scheduleStep();
             } else {

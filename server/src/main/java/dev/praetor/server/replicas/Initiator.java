@@ -64,6 +64,9 @@ final class Initiator {
         } else if (context.clock().nanoTime() - deadlineNanos >= 0) {
             reply.succeed(ReplicaReport.withoutResult(ReplicaReport.RUNNING, index));
         } else if (running) {
+            if (latest != null) {
+                latest.hurry();
+            }
             context.timers().schedule(CHECK_INTERVAL, () -> executor.execute(again));
         } else {
             propose(Consensus.ANY_TERM, again, reply::fail);

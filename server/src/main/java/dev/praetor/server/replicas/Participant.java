@@ -6,6 +6,7 @@ import dev.praetor.base.task.Tasks;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.model.recovery.StorageReport;
 import dev.praetor.model.recovery.VoterState;
+import dev.praetor.model.replicas.HashRequest;
 import dev.praetor.model.replicas.HashResponse;
 import dev.praetor.model.replicas.ReplicaResult;
 import dev.praetor.server.module.ServerContext;
@@ -40,7 +41,7 @@ final class Participant {
     }
 
     /** Returns this server's progress with a checkpoint. The first call for one joins its comparison. */
-    HashResponse respond(String checkpoint) {
+    HashResponse respond(HashRequest request) {
         String id = context.settings().nodeId();
         Consensus consensus = context.consensus();
         StorageReport storage = consensus.storageReport();
@@ -52,9 +53,12 @@ final class Participant {
         String version = Build.current().label();
         boolean ready =
                 !repair.isPending() && (consensus.leadership().leaderId().equals(id) || consensus.hasCaughtUp());
-        HashJob job = checkpoints.find(checkpoint);
+        HashJob job = checkpoints.find(request.checkpoint());
         if (job == null) {
             return new HashResponse(id, version, incarnation, ready, false, null, "", false, slow);
+        }
+        if (request.hurried()) {
+            job.hurry();
         }
         join(job);
         return new HashResponse(
@@ -64,7 +68,7 @@ final class Participant {
     /** Starts to hash and to collect hashes. Idempotent. */
     void join(HashJob job) {
         if (job.start()) {
-            peers.collect(job.checkpoint()).whenDone(outcome -> {
+            peers.collect(job).whenDone(outcome -> {
                 if (outcome instanceof Outcome.Success<List<Replica>>(List<Replica> replicas)) {
                     Tasks.run("replica_verdict", () -> conclude(job, replicas));
                 }

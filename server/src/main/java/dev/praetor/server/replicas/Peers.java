@@ -23,23 +23,23 @@ final class Peers {
     private static final Duration CALL_TIMEOUT = Duration.ofSeconds(5);
 
     private final ServerContext context;
-    private final Function<String, HashResponse> local;
+    private final Function<HashRequest, HashResponse> local;
 
-    /** @param local returns this server's response for a checkpoint ID */
-    Peers(ServerContext context, Function<String, HashResponse> local) {
+    /** @param local returns this server's response */
+    Peers(ServerContext context, Function<HashRequest, HashResponse> local) {
         this.context = context;
         this.local = local;
     }
 
     /** Sends one request to each server. Never fails. */
     Reply<List<Replica>> survey(String checkpoint) {
-        return fromAll(id -> fetch(id, checkpoint));
+        return fromAll(id -> fetch(id, new HashRequest(checkpoint, false)));
     }
 
     /** Polls each server until it has its hashes or is given up. Never fails. */
-    Reply<List<Replica>> collect(String checkpoint) {
+    Reply<List<Replica>> collect(HashJob job) {
         return fromAll(id -> {
-            Poll poll = new Poll(id, checkpoint);
+            Poll poll = new Poll(id, job);
             poll.send();
             return poll.result;
         });
@@ -58,12 +58,12 @@ final class Peers {
         return all;
     }
 
-    private Reply<HashResponse> fetch(String id, String checkpoint) {
+    private Reply<HashResponse> fetch(String id, HashRequest request) {
         if (id.equals(context.settings().nodeId())) {
-            return Reply.of(local.apply(checkpoint));
+            return Reply.of(local.apply(request));
         }
         return context.peers()
-                .call(id, ReplicaMethods.HASHES, new HashRequest(checkpoint), CALL_TIMEOUT)
+                .call(id, ReplicaMethods.HASHES, request, CALL_TIMEOUT)
                 .map(response ->
                         response.id().equals(id) ? response : HashResponse.failed(id, "another server has its address"))
                 .otherwise(cause -> Reply.of(HashResponse.failed(id, "it did not respond: " + cause.getMessage())));
@@ -73,18 +73,18 @@ final class Peers {
     private final class Poll {
         private final PendingReply<HashResponse> result = new PendingReply<>();
         private final String id;
-        private final String checkpoint;
+        private final HashJob job;
         private final long startNanos = context.clock().nanoTime();
         private long progressNanos = startNanos;
         private boolean hashing;
 
-        Poll(String id, String checkpoint) {
+        Poll(String id, HashJob job) {
             this.id = id;
-            this.checkpoint = checkpoint;
+            this.job = job;
         }
 
         void send() {
-            fetch(id, checkpoint).whenDone(outcome -> {
+            fetch(id, new HashRequest(job.checkpoint(), job.isHurried())).whenDone(outcome -> {
                 if (outcome instanceof Outcome.Success<HashResponse>(HashResponse response) && shouldRepeat(response)) {
                     context.timers()
                             .schedule(

@@ -46,8 +46,7 @@ public final class ReplicaModule implements ServerModule {
         Participant participant = new Participant(context, checkpoints, results);
         Initiator initiator = new Initiator(context, checkpoints, participant, results);
         registry.method(
-                ReplicaMethods.HASHES,
-                (request, _) -> Reply.of(Responses.unshared(participant.respond(request.checkpoint()))));
+                ReplicaMethods.HASHES, (request, _) -> Reply.of(Responses.unshared(participant.respond(request))));
         registry.method(ReplicaMethods.REPORT, (_, _) -> Reply.of(Responses.unshared(report())));
         registry.method(
                 ReplicaMethods.COMPARE,

@@ -51,6 +51,16 @@ class CheckpointsTest {
     }
 
     @Test
+    void pausesRarelyWhileAnOperatorWaits() {
+        HashJob job = checkpoint();
+        job.start();
+        job.hurry();
+        timers.advance(Duration.ofMillis(10));
+        steps.remove().run();
+        assertThat(job.hashes()).isEqualTo(StateHasher.hash(machine.snapshot(), "salt"));
+    }
+
+    @Test
     void replayedCheckpointIsNotHashedBecauseNobodyRequestsIt() {
         HashJob job = checkpoint();
         timers.advance(HashJob.START_TIMEOUT);

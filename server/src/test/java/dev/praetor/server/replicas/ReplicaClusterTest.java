@@ -192,7 +192,8 @@ class ReplicaClusterTest {
         TestServer leader = start(3);
         compare();
 
-        assertThat(leader.call(ReplicaMethods.HASHES, new HashRequest("")).hashes())
+        assertThat(leader.call(ReplicaMethods.HASHES, new HashRequest("", false))
+                        .hashes())
                 .isNull();
     }
 
