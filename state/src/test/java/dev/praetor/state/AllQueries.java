@@ -3,24 +3,29 @@ package dev.praetor.state;
 import dev.praetor.base.Bytes;
 import dev.praetor.model.acl.rule.Authorizer;
 import dev.praetor.model.request.Paging;
+import dev.praetor.state.catalog.CountUsage;
 import dev.praetor.state.catalog.GetNodeInfo;
 import dev.praetor.state.catalog.GetNodeServices;
 import dev.praetor.state.catalog.ListAllCheckServiceNodes;
 import dev.praetor.state.catalog.ListCheckServiceNodes;
 import dev.praetor.state.catalog.ListChecksInState;
+import dev.praetor.state.catalog.ListHealthByService;
 import dev.praetor.state.catalog.ListInstances;
 import dev.praetor.state.catalog.ListInstancesAtAddress;
 import dev.praetor.state.catalog.ListNodeChecks;
 import dev.praetor.state.catalog.ListNodeInfos;
 import dev.praetor.state.catalog.ListNodes;
 import dev.praetor.state.catalog.ListNodesAtAddress;
+import dev.praetor.state.catalog.ListReadableServices;
 import dev.praetor.state.catalog.ListServiceChecks;
 import dev.praetor.state.catalog.ListServiceInstances;
 import dev.praetor.state.catalog.ListServices;
 import dev.praetor.state.catalog.SummarizeCatalog;
 import dev.praetor.state.config.GetConfigEntry;
+import dev.praetor.state.config.HealthWithThresholds;
 import dev.praetor.state.config.ListConfigEntries;
 import dev.praetor.state.config.ListEntriesOfKinds;
+import dev.praetor.state.config.PageHealth;
 import dev.praetor.state.coordinate.ListCoordinates;
 import dev.praetor.state.coordinate.ListNodeCoordinates;
 import dev.praetor.state.federation.GetFederationState;
@@ -41,6 +46,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 
 /** Every kind of query about every name that {@link RandomCommands} uses, and about some that it does not. */
 final class AllQueries {
@@ -89,6 +95,15 @@ final class AllQueries {
         queries.add(new ListNodeInfos(Scope.LOCAL));
         queries.add(new ListAllCheckServiceNodes(Scope.LOCAL));
         queries.add(new SummarizeCatalog());
+        queries.add(new CountUsage());
+        queries.add(new ListReadableServices(Scope.LOCAL, RACK, Authorizer.everything()));
+        for (List<String> names : List.of(List.<String>of(), List.of("web"))) {
+            queries.add(new PageHealth(
+                    new HealthWithThresholds(new ListHealthByService(names), true),
+                    new Paging(Bytes.EMPTY, 2, false),
+                    Authorizer.everything(),
+                    UnaryOperator.identity()));
+        }
         queries.add(new ListServices());
         queries.add(new ListInstances(Scope.LOCAL, Map.of()));
         queries.add(new ListInstancesAtAddress(Scope.LOCAL, "10.1.0.1"));

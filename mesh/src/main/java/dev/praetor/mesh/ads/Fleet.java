@@ -18,7 +18,6 @@ public record Fleet(int proxies, int servers) {
     /** At most one in this many streams is moved at a time. */
     private static final int STEP_DIVISOR = 20;
 
-    /** Counts the fleet. Takes time linear in the size of the catalog. */
     public static Fleet of(ServerNode server) {
         ServiceUsage usage = new CountUsage().run(server.consensus().snapshot()).value();
         int proxies = Objects.requireNonNull(usage.connectServiceInstances()).entrySet().stream()

@@ -19,6 +19,7 @@ import dev.praetor.state.catalog.ListServiceInstances;
 import dev.praetor.state.catalog.ListServices;
 import dev.praetor.state.config.ConfigTables;
 import dev.praetor.state.config.HealthWithThresholds;
+import dev.praetor.state.config.PageHealth;
 import dev.praetor.state.config.WithCentralConfig;
 import dev.praetor.state.config.WithThreshold;
 import dev.praetor.state.history.Rewind;
@@ -216,6 +217,7 @@ public final class PastStates {
             case ListServiceChecks _, ListHealthByService _ -> select(query.interest(), true, selections);
             case WithThreshold health -> select(health.instances(), selections);
             case HealthWithThresholds health -> select(health.instances(), selections);
+            case PageHealth page -> select(page.source(), selections);
             case WithCentralConfig<?> merged -> {
                 selections.add(ENTRIES);
                 select(merged.catalog(), selections);

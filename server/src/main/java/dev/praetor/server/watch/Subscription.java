@@ -6,7 +6,9 @@ import dev.praetor.model.wire.Unsigned;
 import dev.praetor.state.Indexed;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.candidate.ListFollowed;
+import dev.praetor.state.catalog.ListReadableServices;
 import dev.praetor.state.config.HealthWithThresholds;
+import dev.praetor.state.config.PageHealth;
 import dev.praetor.state.interest.InterestIndex;
 import dev.praetor.state.interest.Query;
 import dev.praetor.state.kv.PageKeys;
@@ -180,7 +182,7 @@ final class Subscription<T> {
      */
     long resultBytes() {
         try {
-            return bytesOf(current().result());
+            return query.retainedBytes() + bytesOf(current().result());
         } catch (RuntimeException failure) {
             // The read that follows evaluates the query again and reports the error.
             return 0;
@@ -191,6 +193,8 @@ final class Subscription<T> {
         Object value = switch (found.value()) {
             case InstanceSet set -> set.instances();
             case HealthWithThresholds.Result health -> health.instances();
+            case PageHealth.Page page -> page.rows();
+            case ListReadableServices.Result readable -> readable.services();
             case ListFollowed.Version version -> version.entries();
             case null, default -> found.value();
         };

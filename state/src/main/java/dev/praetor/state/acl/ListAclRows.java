@@ -7,28 +7,47 @@ import dev.praetor.state.table.Index;
 import dev.praetor.state.table.Interest;
 import dev.praetor.state.table.Table;
 import dev.praetor.state.table.TableVersion;
+import dev.praetor.state.tree.Cursor;
 import dev.praetor.state.tree.OrderedTree;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lists all rows of an ACL table.
+ * Lists the rows of an ACL table.
  *
  * @param secondaryIndex the secondary index to sort by; {@code null} for the primary key
+ * @param filter selects rows before their links are resolved, and again afterwards, when dangling links are gone. Must be a
+ *     record, so that equal queries share their evaluation
  */
-public record ListAclRows<R>(Table<R> table, @Nullable Index<R> secondaryIndex) implements Query<List<R>> {
+public record ListAclRows<R>(
+        Table<R> table,
+        @Nullable Index<R> secondaryIndex,
+        @Nullable Predicate<R> filter) implements Query<List<R>> {
 
     public ListAclRows(Table<R> table) {
         this(table, null);
+    }
+
+    public ListAclRows(Table<R> table, @Nullable Index<R> secondaryIndex) {
+        this(table, secondaryIndex, null);
     }
 
     @Override
     public Indexed<List<R>> run(StateSnapshot snapshot) {
         TableVersion<R> version = snapshot.table(table);
         OrderedTree<R> ordered = secondaryIndex == null ? version.rows() : version.rows(secondaryIndex);
-        List<R> rows = new ArrayList<>(ordered.prefix(new byte[0]).toList());
-        rows.replaceAll(row -> GetAclRow.resolveLinks(snapshot, row));
+        List<R> rows = new ArrayList<>();
+        Cursor<R> stored = ordered.prefix(new byte[0]);
+        while (stored.next()) {
+            if (filter == null || filter.test(stored.value())) {
+                rows.add(GetAclRow.resolveLinks(snapshot, stored.value()));
+            }
+        }
+        if (filter != null) {
+            rows.removeIf(filter.negate());
+        }
         return snapshot.indexed(LinkedTables.index(snapshot, table), List.copyOf(rows));
     }
 

@@ -77,6 +77,28 @@ public final class CatalogReads {
         return Instances.of(state, Scope.LOCAL, service, false);
     }
 
+    /** The gateways of all kinds, by node and ID. */
+    public static List<ServiceInstance> gateways(StateReader state) {
+        return state.table(CatalogTables.SERVICES)
+                .rows(CatalogTables.GATEWAYS)
+                .prefix(Scope.LOCAL.prefix())
+                .toList();
+    }
+
+    /** The gateways, and then the sidecars by their destination. */
+    public static List<ServiceInstance> proxies(StateReader state) {
+        List<ServiceInstance> proxies = gateways(state);
+        Cursor<ServiceInstance> endpoints = state.table(CatalogTables.SERVICES)
+                .rows(CatalogTables.SERVICES_BY_DESTINATION)
+                .prefix(Scope.LOCAL.prefix());
+        while (endpoints.next()) {
+            if (endpoints.value().service().kind().equals(CatalogTables.SIDECAR)) {
+                proxies.add(endpoints.value());
+            }
+        }
+        return proxies;
+    }
+
     /** The instances on a node, by ID. */
     public static List<ServiceInstance> services(StateReader state, String node) {
         return services(state, Scope.LOCAL, node);

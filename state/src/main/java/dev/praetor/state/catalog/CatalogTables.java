@@ -14,6 +14,7 @@ import dev.praetor.state.table.Interest;
 import dev.praetor.state.table.KeyBuilder;
 import dev.praetor.state.table.Names;
 import dev.praetor.state.table.RowCodec;
+import dev.praetor.state.table.RowCount;
 import dev.praetor.state.table.Scope;
 import dev.praetor.state.table.Table;
 import java.nio.charset.StandardCharsets;
@@ -21,6 +22,8 @@ import java.util.function.Consumer;
 
 /** The catalog tables. Names and IDs are case-insensitive (semantics.md row 4.4). */
 public final class CatalogTables {
+
+    static final String SIDECAR = "connect-proxy";
 
     public static final Table<Node> NODES = new Table<>(
             4,
@@ -69,6 +72,20 @@ public final class CatalogTables {
                         .name(service.id())
                         .build();
     });
+
+    /** The instances that are neither plain services nor sidecars, by node and ID. */
+    static final Index<ServiceInstance> GATEWAYS =
+            SERVICES.unmeteredIndex(instance -> isGateway(instance.service().kind()) ? SERVICES.key(instance) : null);
+
+    static final RowCount<ServiceInstance> SIDECAR_COUNT =
+            SERVICES.count(instance -> instance.service().kind().equals(SIDECAR));
+
+    static final RowCount<ServiceInstance> NATIVE_COUNT =
+            SERVICES.count(instance -> instance.service().connect().connectNative());
+
+    /** The instances that are neither mesh components nor the servers' own service. */
+    static final RowCount<ServiceInstance> BILLABLE_COUNT = SERVICES.count(instance ->
+            instance.service().kind().isEmpty() && !instance.service().service().equals("consul"));
 
     public static final Table<HealthCheck> CHECKS = new Table<>(
             6,
@@ -166,9 +183,13 @@ public final class CatalogTables {
 
     /** Returns the service that an instance serves in the mesh, or an empty string. */
     public static String destination(NodeService service) {
-        if (service.kind().equals("connect-proxy")) {
+        if (service.kind().equals(SIDECAR)) {
             return service.proxy().destinationServiceName();
         }
         return service.connect().connectNative() ? service.service() : "";
+    }
+
+    static boolean isGateway(String kind) {
+        return !kind.isEmpty() && !kind.equals(SIDECAR);
     }
 }

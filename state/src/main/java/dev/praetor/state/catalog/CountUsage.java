@@ -5,9 +5,8 @@ import dev.praetor.state.Indexed;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.interest.Query;
 import dev.praetor.state.table.Interest;
-import dev.praetor.state.table.KeyBuilder;
 import dev.praetor.state.table.Scope;
-import dev.praetor.state.tree.Cursor;
+import dev.praetor.state.table.TableVersion;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -17,27 +16,18 @@ import java.util.TreeMap;
  */
 public record CountUsage() implements Query<ServiceUsage> {
 
-    private static final String NATIVE = "connect-native";
-    private static final List<String> KINDS =
-            List.of("api-gateway", NATIVE, "connect-proxy", "ingress-gateway", "mesh-gateway", "terminating-gateway");
+    private static final List<String> GATEWAY_KINDS =
+            List.of("api-gateway", "ingress-gateway", "mesh-gateway", "terminating-gateway");
 
     @Override
     public Indexed<ServiceUsage> run(StateSnapshot snapshot) {
         SortedMap<String, Integer> mesh = new TreeMap<>();
-        KINDS.forEach(kind -> mesh.put(kind, 0));
-        int billable = 0;
-        Cursor<ServiceInstance> instances =
-                snapshot.table(CatalogTables.SERVICES).rows().prefix(new KeyBuilder().build());
-        while (instances.next()) {
-            ServiceInstance instance = instances.value();
-            String kind = instance.service().kind();
-            mesh.computeIfPresent(kind, (name, count) -> count + 1);
-            if (instance.service().connect().connectNative()) {
-                mesh.merge(NATIVE, 1, Integer::sum);
-            }
-            if (kind.isEmpty() && !instance.service().service().equals("consul")) {
-                billable++;
-            }
+        TableVersion<ServiceInstance> instances = snapshot.table(CatalogTables.SERVICES);
+        mesh.put(CatalogTables.SIDECAR, instances.count(CatalogTables.SIDECAR_COUNT));
+        mesh.put("connect-native", instances.count(CatalogTables.NATIVE_COUNT));
+        GATEWAY_KINDS.forEach(kind -> mesh.put(kind, 0));
+        for (ServiceInstance gateway : CatalogReads.gateways(snapshot)) {
+            mesh.computeIfPresent(gateway.service().kind(), (_, count) -> count + 1);
         }
         return snapshot.indexed(
                 Math.max(
@@ -47,7 +37,7 @@ public record CountUsage() implements Query<ServiceUsage> {
                         snapshot.table(CatalogTables.SERVICE_NAMES).rows().size(),
                         snapshot.table(CatalogTables.SERVICES).rows().size(),
                         mesh,
-                        billable,
+                        instances.count(CatalogTables.BILLABLE_COUNT),
                         snapshot.table(CatalogTables.NODES).rows().size()));
     }
 

@@ -59,7 +59,7 @@ final class Instances {
         return flatten(node, node.node(), ImportedCatalog.service(imported));
     }
 
-    private static ServiceNode flatten(Node node, String nodeName, NodeService service) {
+    static ServiceNode flatten(Node node, String nodeName, NodeService service) {
         Weights weights = service.weights();
         return new ServiceNode(
                 node.id(),

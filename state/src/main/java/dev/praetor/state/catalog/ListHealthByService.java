@@ -7,15 +7,19 @@ import dev.praetor.model.wire.Unsigned;
 import dev.praetor.state.Indexed;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.interest.Query;
+import dev.praetor.state.system.MarkKind;
+import dev.praetor.state.system.Marks;
 import dev.praetor.state.table.Interest;
 import dev.praetor.state.table.KeyBuilder;
 import dev.praetor.state.table.Names;
 import dev.praetor.state.table.Scope;
 import dev.praetor.state.tree.Cursor;
+import dev.praetor.state.tree.OrderedTree;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 
 /**
  * Lists local service instances with their nodes and checks, ordered by service, node and ID.
@@ -46,22 +50,43 @@ public record ListHealthByService(List<String> services) implements Query<List<C
     @Override
     public Indexed<List<CheckServiceNode>> run(StateSnapshot snapshot) {
         List<CheckServiceNode> joined = new ArrayList<>();
-        if (services.isEmpty()) {
-            Cursor<ServiceInstance> all = snapshot.table(CatalogTables.SERVICES)
-                    .rows(CatalogTables.SERVICES_BY_NAME)
-                    .prefix(Scope.LOCAL.prefix());
-            while (all.next()) {
-                joined.add(Instances.withChecks(snapshot, Scope.LOCAL, all.value()));
+        visit(snapshot, Bytes.EMPTY, instance -> joined.add(join(snapshot, instance)));
+        return snapshot.indexed(index(snapshot), joined);
+    }
+
+    /** Passes the instances at or after a position to a visitor, in order, until it returns false. */
+    public void visit(StateSnapshot snapshot, Bytes from, Predicate<ServiceInstance> visitor) {
+        OrderedTree<ServiceInstance> byName =
+                snapshot.table(CatalogTables.SERVICES).rows(CatalogTables.SERVICES_BY_NAME);
+        Bytes start = Bytes.wrap(new KeyBuilder().raw(from.array()).build());
+        List<byte[]> prefixes = services.isEmpty()
+                ? List.of(Scope.LOCAL.prefix())
+                : services.stream()
+                        .map(service -> new KeyBuilder().name(service).build())
+                        .toList();
+        for (byte[] each : prefixes) {
+            Bytes prefix = Bytes.wrap(each);
+            Cursor<ServiceInstance> rows = byName.from(start.compareTo(prefix) > 0 ? start.array() : each);
+            while (rows.next() && Bytes.wrap(rows.key()).startsWith(prefix)) {
+                if (!visitor.test(rows.value())) {
+                    return;
+                }
             }
-            return snapshot.indexed(WholeCatalog.index(snapshot, Scope.LOCAL), joined);
         }
-        @Unsigned long index = 0;
+    }
+
+    /** Returns an instance with its node and checks. */
+    public static CheckServiceNode join(StateSnapshot snapshot, ServiceInstance instance) {
+        return Instances.withChecks(snapshot, Scope.LOCAL, instance);
+    }
+
+    /** Returns the index of the last change to the listed instances. */
+    public @Unsigned long index(StateSnapshot snapshot) {
+        @Unsigned long index = services.isEmpty() ? WholeCatalog.index(snapshot, Scope.LOCAL) : 0;
         for (String service : services) {
-            Indexed<List<CheckServiceNode>> found = new ListCheckServiceNodes(service, false).run(snapshot);
-            index = Math.max(index, found.index());
-            joined.addAll(found.value());
+            index = Math.max(index, Marks.index(snapshot, Scope.LOCAL, MarkKind.HEALTH, service));
         }
-        return snapshot.indexed(index, joined);
+        return index;
     }
 
     @Override

@@ -27,7 +27,7 @@ public record ListInstances(Scope scope, Map<String, String> nodeMeta) implement
             Node node = nodes.value();
             if (CatalogReads.matches(node.meta(), nodeMeta)) {
                 for (ServiceInstance instance : CatalogReads.services(snapshot, scope, node.node())) {
-                    instances.add(Instances.withNode(snapshot, scope, instance));
+                    instances.add(Instances.flatten(node, instance.node(), instance.service()));
                 }
             }
         }

@@ -1,7 +1,5 @@
 package dev.praetor.state.catalog;
 
-import dev.praetor.model.catalog.Node;
-import dev.praetor.model.catalog.NodeService;
 import dev.praetor.state.Indexed;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.interest.Query;
@@ -10,13 +8,9 @@ import dev.praetor.state.system.Marks;
 import dev.praetor.state.table.Interest;
 import dev.praetor.state.table.Scope;
 import dev.praetor.state.tree.Cursor;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
  * Lists service names with the union of their tags, both sorted, filtered by node metadata. Without a filter, no
@@ -47,7 +41,10 @@ public record ListServices(Scope scope, Map<String, String> nodeMeta) implements
             long index = Math.max(
                     snapshot.table(CatalogTables.NODES).lastChange(scope),
                     snapshot.table(CatalogTables.SERVICES).lastChange(scope));
-            return snapshot.indexed(index, filteredByNodeMeta(snapshot));
+            return snapshot.indexed(
+                    index,
+                    ServicesOnNodes.of(snapshot, scope, node -> CatalogReads.matches(node.meta(), nodeMeta))
+                            .tags());
         }
         Map<String, List<String>> services = new LinkedHashMap<>();
         Cursor<ServiceSummary> summaries =
@@ -58,27 +55,6 @@ public record ListServices(Scope scope, Map<String, String> nodeMeta) implements
                     List.copyOf(summaries.value().tags().keySet()));
         }
         return snapshot.indexed(Marks.index(snapshot, scope, MarkKind.SERVICE_NAMES, ""), services);
-    }
-
-    private Map<String, List<String>> filteredByNodeMeta(StateSnapshot snapshot) {
-        SortedMap<String, TreeSet<String>> tags = new TreeMap<>();
-        Cursor<Node> nodes = snapshot.table(CatalogTables.NODES).rows().prefix(scope.prefix());
-        while (nodes.next()) {
-            if (!CatalogReads.matches(nodes.value().meta(), nodeMeta)) {
-                continue;
-            }
-            for (ServiceInstance instance :
-                    CatalogReads.services(snapshot, scope, nodes.value().node())) {
-                NodeService service = instance.service();
-                TreeSet<String> union = tags.computeIfAbsent(service.service(), name -> new TreeSet<>());
-                if (service.tags() != null) {
-                    union.addAll(service.tags());
-                }
-            }
-        }
-        Map<String, List<String>> services = new LinkedHashMap<>();
-        tags.forEach((name, union) -> services.put(name, new ArrayList<>(union)));
-        return services;
     }
 
     @Override

@@ -3,9 +3,7 @@ package dev.praetor.state.catalog;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.state.StateSnapshot;
-import dev.praetor.state.table.KeyBuilder;
 import dev.praetor.state.table.Scope;
-import dev.praetor.state.tree.Cursor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiPredicate;
@@ -23,15 +21,13 @@ public final class MeshGateways {
     private MeshGateways() {}
 
     /**
-     * Returns all mesh gateways with their nodes and checks ({@code null} for none), sorted by node and ID. Scans all
-     * instances.
+     * Returns all mesh gateways with their nodes and checks ({@code null} for none), sorted by node and ID.
      */
     public static List<CheckServiceNode> in(StateSnapshot state) {
         List<CheckServiceNode> gateways = new ArrayList<>();
-        Cursor<ServiceInstance> all = state.table(CatalogTables.SERVICES).rows().prefix(new KeyBuilder().build());
-        while (all.next()) {
-            if (all.value().service().kind().equals(KIND)) {
-                CheckServiceNode gateway = Instances.withChecks(state, Scope.LOCAL, all.value());
+        for (ServiceInstance instance : CatalogReads.gateways(state)) {
+            if (instance.service().kind().equals(KIND)) {
+                CheckServiceNode gateway = Instances.withChecks(state, Scope.LOCAL, instance);
                 List<HealthCheck> checks = gateway.checks();
                 gateways.add(
                         checks != null && !checks.isEmpty()

@@ -2,6 +2,7 @@ package dev.praetor.state.config;
 
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.config.entry.ServiceConfigEntry;
+import dev.praetor.model.wire.Unsigned;
 import dev.praetor.state.Indexed;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.catalog.ListHealthByService;
@@ -29,13 +30,17 @@ public record HealthWithThresholds(ListHealthByService instances, boolean enable
 
     @Override
     public Indexed<Result> run(StateSnapshot snapshot) {
-        Indexed<List<CheckServiceNode>> found = instances.run(snapshot);
         return new Indexed<>(
-                readsAllThresholds()
-                        ? Math.max(found.index(), FindPolicies.lastThresholdChange(snapshot))
-                        : found.index(),
+                index(snapshot),
                 new Result(
-                        found.value(), enabled ? FindPolicies.thresholds(snapshot, instances.services()) : Map.of()));
+                        instances.run(snapshot).value(),
+                        enabled ? FindPolicies.thresholds(snapshot, instances.services()) : Map.of()));
+    }
+
+    @Unsigned
+    long index(StateSnapshot snapshot) {
+        @Unsigned long index = Math.max(instances.index(snapshot), snapshot.floor());
+        return readsAllThresholds() ? Math.max(index, FindPolicies.lastThresholdChange(snapshot)) : index;
     }
 
     @Override

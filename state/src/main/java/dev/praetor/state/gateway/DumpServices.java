@@ -12,23 +12,30 @@ import dev.praetor.state.table.Interest;
 import dev.praetor.state.table.Scope;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lists all service instances, and optionally the services of all gateways and the instances imported from all peers.
+ *
+ * @param kind the only kind of instance to list, or null for all
  */
-public record DumpServices(Scope scope, boolean withGateways) implements Query<DumpServices.Dump> {
+public record DumpServices(Scope scope, @Nullable String kind, boolean withGateways)
+        implements Query<DumpServices.Dump> {
 
     /** The result. */
     public record Dump(List<CheckServiceNode> instances, List<GatewayService> gateways) {}
 
     @Override
     public Indexed<Dump> run(StateSnapshot snapshot) {
-        Indexed<List<CheckServiceNode>> instances = new ListAllCheckServiceNodes(scope).run(snapshot);
+        ListAllCheckServiceNodes listing = new ListAllCheckServiceNodes(scope, kind);
+        Indexed<List<CheckServiceNode>> instances = listing.run(snapshot);
         if (!withGateways) {
             return new Indexed<>(instances.index(), new Dump(instances.value(), List.of()));
         }
         List<CheckServiceNode> all = new ArrayList<>(instances.value());
-        ImportedCatalog.services(snapshot).forEach(imported -> all.addAll(imported.all()));
+        ImportedCatalog.services(snapshot)
+                .forEach(imported ->
+                        imported.all().stream().filter(listing::matches).forEach(all::add));
         Indexed<Dump> dump = snapshot.indexed(
                 Math.max(
                         snapshot.table(ConfigTables.ENTRIES).lastChange(),

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A read of the state, as a pure function. Implementations are records of the query's parameters. Equal queries share
- * one evaluation, so a query must hold nothing specific to a caller, such as a token or filter.
+ * one evaluation, so a query holds a caller's permissions or filter only if they let it skip most rows.
  */
 public interface Query<T> {
 
@@ -35,6 +35,11 @@ public interface Query<T> {
      * report the higher index, but parked queries are not woken.
      */
     default @Unsigned long sharedIndex(StateSnapshot snapshot) {
+        return 0;
+    }
+
+    /** Estimates the heap that the query's own permissions and compiled filters keep alive. */
+    default long retainedBytes() {
         return 0;
     }
 }

@@ -22,7 +22,7 @@ import java.util.List;
 
 /**
  * Lists a page of the readable keys under a prefix. The cost depends on the size of the page: earlier keys, hidden keys
- * and the rest of a group are skipped with seeks. That is why this query, unlike others, holds the permissions.
+ * and the rest of a group are skipped with seeks.  That is why this query holds the permissions.
  *
  * @param watched the prefix or a parent of it; see {@link KeyReads#watchedPrefix}
  * @param separator groups names as in {@link ListKeyNames}; empty for no grouping
@@ -95,5 +95,10 @@ public record PageKeys(
     @Override
     public Interest interest() {
         return new Interest.Prefix(Scope.LOCAL, watched);
+    }
+
+    @Override
+    public long retainedBytes() {
+        return authorizer.retainedBytes();
     }
 }

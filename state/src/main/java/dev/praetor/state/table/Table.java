@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,7 @@ public final class Table<R> {
     private final Function<R, byte[]> key;
     private final ToLongFunction<R> measure;
     private final List<Index<R>> indexes = new ArrayList<>();
+    private final List<RowCount<R>> counts = new ArrayList<>();
     private final Interest allLocalRows;
     private BiConsumer<Change<R>, Consumer<Interest>> narrowInterests = (change, visitor) -> {};
     private int tombstoneTrees;
@@ -63,6 +65,12 @@ public final class Table<R> {
     public Index<R> unmeteredIndex(Function<R, byte @Nullable []> indexKey) {
         indexes.add(new Index<>(indexes.size(), indexKey, false));
         return indexes.getLast();
+    }
+
+    /** Declares a count of the rows that meet a condition. Call this only while declaring the table. */
+    public RowCount<R> count(Predicate<R> condition) {
+        counts.add(new RowCount<>(counts.size(), condition));
+        return counts.getLast();
     }
 
     /**
@@ -130,6 +138,10 @@ public final class Table<R> {
 
     ToLongFunction<R> measure() {
         return measure;
+    }
+
+    List<RowCount<R>> counts() {
+        return counts;
     }
 
     List<Index<R>> indexes() {

@@ -15,6 +15,10 @@ public final class TableEditor<R> implements TableReader<R> {
     private final Table<R> table;
     private final ArtEditor<R> rows;
     private final List<ArtEditor<R>> indexes = new ArrayList<>();
+
+    /** Shared with published versions, so a change replaces the array. */
+    private int[] counts;
+
     private @Unsigned long lastChange;
     private long heapBytes;
 
@@ -27,6 +31,7 @@ public final class TableEditor<R> implements TableReader<R> {
         for (ArtTree<R> index : version.indexTrees()) {
             indexes.add(index.edit());
         }
+        counts = version.counts();
         lastChange = version.lastChange();
         heapBytes = version.heapBytes();
         frozen = version;
@@ -38,6 +43,7 @@ public final class TableEditor<R> implements TableReader<R> {
         lastChange = index;
         byte[] key = table.key(row);
         R before = rows.put(key, row);
+        recount(before, row);
         heapBytes += HeapSize.growth(before, row) + (before == null ? table.keyBytes(key) : 0);
         for (Index<R> each : table.indexes()) {
             ArtEditor<R> indexEditor = indexes.get(each.position());
@@ -71,6 +77,7 @@ public final class TableEditor<R> implements TableReader<R> {
         }
         frozen = null;
         lastChange = index;
+        recount(before, null);
         heapBytes -= HeapSize.of(before) + table.keyBytes(key);
         for (Index<R> each : table.indexes()) {
             byte[] keyBefore = each.key(before);
@@ -80,6 +87,17 @@ public final class TableEditor<R> implements TableReader<R> {
             }
         }
         return before;
+    }
+
+    private void recount(@Nullable R before, @Nullable R after) {
+        for (int position = 0; position < counts.length; position++) {
+            RowCount<R> count = table.counts().get(position);
+            int change = count.of(after) - count.of(before);
+            if (change != 0) {
+                counts = counts.clone();
+                counts[position] += change;
+            }
+        }
     }
 
     /** Sets the index of the last change; for a restore. */
@@ -98,7 +116,7 @@ public final class TableEditor<R> implements TableReader<R> {
         for (ArtEditor<R> indexEditor : indexes) {
             indexTrees.add(indexEditor.freeze());
         }
-        current = new TableVersion<>(table, rows.freeze(), indexTrees, lastChange, heapBytes);
+        current = new TableVersion<>(table, rows.freeze(), indexTrees, counts, lastChange, heapBytes);
         frozen = current;
         return current;
     }
@@ -109,6 +127,7 @@ public final class TableEditor<R> implements TableReader<R> {
         for (int position = 0; position < indexes.size(); position++) {
             indexes.get(position).reset(version.indexTrees().get(position));
         }
+        counts = version.counts();
         lastChange = version.lastChange();
         heapBytes = version.heapBytes();
         frozen = version;

@@ -12,13 +12,21 @@ public final class TableVersion<R> implements TableReader<R> {
     private final Table<R> table;
     private final ArtTree<R> rows;
     private final List<ArtTree<R>> indexes;
+    private final int[] counts;
     private final @Unsigned long lastChange;
     private final long heapBytes;
 
-    TableVersion(Table<R> table, ArtTree<R> rows, List<ArtTree<R>> indexes, @Unsigned long lastChange, long heapBytes) {
+    TableVersion(
+            Table<R> table,
+            ArtTree<R> rows,
+            List<ArtTree<R>> indexes,
+            int[] counts,
+            @Unsigned long lastChange,
+            long heapBytes) {
         this.table = table;
         this.rows = rows;
         this.indexes = indexes;
+        this.counts = counts;
         this.lastChange = lastChange;
         this.heapBytes = heapBytes;
     }
@@ -29,7 +37,13 @@ public final class TableVersion<R> implements TableReader<R> {
         for (int position = 0; position < table.indexes().size(); position++) {
             indexes.add(ArtTree.empty());
         }
-        return new TableVersion<>(table, ArtTree.empty(table.measure()), indexes, 0, 0);
+        return new TableVersion<>(
+                table,
+                ArtTree.empty(table.measure()),
+                indexes,
+                new int[table.counts().size()],
+                0,
+                0);
     }
 
     public Table<R> table() {
@@ -49,6 +63,10 @@ public final class TableVersion<R> implements TableReader<R> {
     @Override
     public @Unsigned long lastChange() {
         return lastChange;
+    }
+
+    public int count(RowCount<R> count) {
+        return counts[count.position()];
     }
 
     /** Returns the estimated memory that is needed to hold these tables and to delete their rows. */
@@ -75,5 +93,10 @@ public final class TableVersion<R> implements TableReader<R> {
 
     List<ArtTree<R>> indexTrees() {
         return indexes;
+    }
+
+    /** Returns the counts, which the caller must not modify. */
+    int[] counts() {
+        return counts;
     }
 }

@@ -1,5 +1,6 @@
 package dev.praetor.server.endpoint.acl;
 
+import dev.praetor.base.Lists;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.acl.ACLPolicy;
 import dev.praetor.model.acl.ACLPolicyBatchGetRequest;
@@ -15,8 +16,8 @@ import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.acl.AclTables;
 import dev.praetor.state.acl.GetAclRow;
+import dev.praetor.state.acl.GetAclRows;
 import dev.praetor.state.acl.ListAclRows;
-import java.util.Set;
 
 /** Reads policies (http-api.md rows 5, 7 and 10). Thread-safe. */
 record PolicyReads(Watches watches) {
@@ -59,15 +60,10 @@ record PolicyReads(Watches watches) {
 
     /** Returns policies for replication to another datacenter. */
     Reply<RpcResponse<ACLPolicyBatchResponse>> batch(ACLPolicyBatchGetRequest request, Permissions permissions) {
-        Set<String> ids = request.policyIds() == null ? Set.of() : Set.copyOf(request.policyIds());
         return watches.read(
                 Read.listing(
-                                new ListAclRows<>(AclTables.POLICIES, AclTables.POLICIES_BY_NAME),
-                                (policies, meta) -> new ACLPolicyBatchResponse(
-                                        policies.stream()
-                                                .filter(policy -> ids.contains(policy.id()))
-                                                .toList(),
-                                        meta))
+                                new GetAclRows<>(AclTables.POLICIES, Lists.orEmpty(request.policyIds())),
+                                ACLPolicyBatchResponse::new)
                         .authorizedFor(permissions),
                 request.options());
     }

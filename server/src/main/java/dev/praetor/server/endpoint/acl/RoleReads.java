@@ -1,5 +1,6 @@
 package dev.praetor.server.endpoint.acl;
 
+import dev.praetor.base.Lists;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.acl.ACLLink;
 import dev.praetor.model.acl.ACLRole;
@@ -12,13 +13,13 @@ import dev.praetor.model.acl.ACLRoleResponse;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.watch.Read;
-import dev.praetor.server.watch.ViewRule;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.acl.AclTables;
 import dev.praetor.state.acl.GetAclRow;
+import dev.praetor.state.acl.GetAclRows;
 import dev.praetor.state.acl.ListAclRows;
 import java.util.List;
-import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Reads roles (http-api.md rows 11, 13 and 16). Thread-safe. */
@@ -46,8 +47,8 @@ record RoleReads(Watches watches) {
         }
         return watches.read(
                 Read.listing(
-                                new ListAclRows<>(AclTables.ROLES, AclTables.ROLES_BY_NAME),
-                                new WithPolicy(request.policy()),
+                                new ListAclRows<>(
+                                        AclTables.ROLES, AclTables.ROLES_BY_NAME, new WithPolicy(request.policy())),
                                 ACLRoleListResponse::new)
                         .authorizedFor(permissions),
                 request.options());
@@ -55,34 +56,29 @@ record RoleReads(Watches watches) {
 
     /** Returns roles for replication to another datacenter. */
     Reply<RpcResponse<ACLRoleBatchResponse>> batch(ACLRoleBatchGetRequest request, Permissions permissions) {
-        Set<String> ids = request.roleIds() == null ? Set.of() : Set.copyOf(request.roleIds());
         return watches.read(
                 Read.listing(
-                                new ListAclRows<>(AclTables.ROLES, AclTables.ROLES_BY_NAME),
-                                (roles, meta) -> new ACLRoleBatchResponse(
-                                        roles.stream()
-                                                .filter(role -> ids.contains(role.id()))
-                                                .toList(),
-                                        meta))
+                                new GetAclRows<>(AclTables.ROLES, Lists.orEmpty(request.roleIds())),
+                                ACLRoleBatchResponse::new)
                         .authorizedFor(permissions),
                 request.options());
     }
 
     /** Selects the roles that link to a policy, or all roles if the ID is empty. */
-    private record WithPolicy(String policy) implements ViewRule<List<ACLRole>, List<ACLRole>> {
-
+    private record WithPolicy(String policy) implements Predicate<ACLRole> {
         @Override
-        public List<ACLRole> apply(List<ACLRole> roles) {
-            return policy.isEmpty()
-                    ? roles
-                    : roles.stream()
-                            .filter(role -> hasLink(role.policies(), policy))
-                            .toList();
+        public boolean test(ACLRole role) {
+            return policy.isEmpty() || hasLink(role.policies(), policy);
         }
     }
 
     /** Whether any link has the ID. */
     static boolean hasLink(@Nullable List<ACLLink> links, String id) {
-        return links != null && links.stream().anyMatch(link -> link.id().equalsIgnoreCase(id));
+        for (int i = 0; links != null && i < links.size(); i++) {
+            if (links.get(i).id().equalsIgnoreCase(id)) {
+                return true;
+            }
+        }
+        return false;
     }
 }

@@ -1,5 +1,6 @@
 package dev.praetor.server.endpoint.acl;
 
+import dev.praetor.base.Lists;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.acl.ACLPolicy;
 import dev.praetor.model.acl.ACLServiceIdentity;
@@ -33,10 +34,11 @@ import dev.praetor.server.watch.Watches;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.acl.AclTables;
 import dev.praetor.state.acl.GetAclRow;
+import dev.praetor.state.acl.GetAclRows;
 import dev.praetor.state.acl.ListAclRows;
 import java.time.Instant;
 import java.util.List;
-import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -149,8 +151,7 @@ final class TokenReads {
                 permissions.allows(Resource.ACL, Access.WRITE, ""));
         return watches.read(
                 Read.listing(
-                                new ListAclRows<>(AclTables.TOKENS),
-                                requested,
+                                new ListAclRows<>(AclTables.TOKENS, null, requested),
                                 (tokens, meta) -> new ACLTokenListResponse(stubs(tokens, requested.secrets()), meta))
                         .authorizedFor(permissions),
                 request.options());
@@ -192,14 +193,10 @@ final class TokenReads {
      */
     private record TokenFilter(
             @Nullable Boolean local, String policy, String role, String authMethod, String service, boolean secrets)
-            implements ViewRule<List<ACLToken>, List<ACLToken>> {
+            implements Predicate<ACLToken> {
 
         @Override
-        public List<ACLToken> apply(List<ACLToken> tokens) {
-            return tokens.stream().filter(this::matches).toList();
-        }
-
-        private boolean matches(ACLToken token) {
+        public boolean test(ACLToken token) {
             return (local == null || local == token.local())
                     && (policy.isEmpty() || RoleReads.hasLink(token.policies(), policy))
                     && (role.isEmpty() || RoleReads.hasLink(token.roles(), role))
@@ -210,13 +207,17 @@ final class TokenReads {
         }
 
         private boolean hasService(@Nullable List<ACLServiceIdentity> identities) {
-            return identities != null
-                    && identities.stream()
-                            .anyMatch(identity -> identity.serviceName().equalsIgnoreCase(service));
+            for (int i = 0; identities != null && i < identities.size(); i++) {
+                if (identities.get(i).serviceName().equalsIgnoreCase(service)) {
+                    return true;
+                }
+            }
+            return false;
         }
 
         private boolean hasTemplate(@Nullable List<ACLTemplatedPolicy> templatedPolicies) {
             return templatedPolicies != null
+                    && !templatedPolicies.isEmpty()
                     && templatedPolicies.stream()
                             .anyMatch(templated -> templated
                                             .templateName()
@@ -229,19 +230,20 @@ final class TokenReads {
     /** Returns tokens for replication to another datacenter. */
     Reply<RpcResponse<ACLTokenBatchResponse>> batch(ACLTokenBatchGetRequest request, Permissions permissions) {
         boolean showSecret = permissions.allows(Resource.ACL, Access.WRITE, "");
-        Set<String> requested = request.accessorIds() == null ? Set.of() : Set.copyOf(request.accessorIds());
         return watches.read(
                 Read.listing(
-                                new ListAclRows<>(AclTables.TOKENS),
-                                (tokens, meta) -> new ACLTokenBatchResponse(
-                                        tokens.stream()
-                                                .filter(token -> requested.contains(token.accessorId()))
-                                                .map(token -> redact(token, showSecret))
-                                                .toList(),
-                                        !showSecret,
-                                        false,
-                                        meta))
+                                new GetAclRows<>(AclTables.TOKENS, Lists.orEmpty(request.accessorIds())),
+                                new Redacting(showSecret),
+                                (tokens, meta) -> new ACLTokenBatchResponse(tokens, !showSecret, false, meta))
                         .authorizedFor(permissions),
                 request.options());
+    }
+
+    /** A rule, so that redacted and unredacted responses do not share an encoding. */
+    private record Redacting(boolean showSecret) implements ViewRule<List<ACLToken>, List<ACLToken>> {
+        @Override
+        public List<ACLToken> apply(List<ACLToken> tokens) {
+            return tokens.stream().map(token -> redact(token, showSecret)).toList();
+        }
     }
 }

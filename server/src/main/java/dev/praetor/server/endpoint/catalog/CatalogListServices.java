@@ -17,6 +17,7 @@ import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.ViewRule;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.catalog.ListInstances;
+import dev.praetor.state.catalog.ListReadableServices;
 import dev.praetor.state.catalog.ListServices;
 import dev.praetor.state.table.Scope;
 import java.util.LinkedHashMap;
@@ -31,8 +32,7 @@ public record CatalogListServices(Watches watches) implements ServiceMethod<DCSp
     @Override
     public Reply<RpcResponse<IndexedServices>> call(DCSpecificRequest request, Permissions permissions) {
         Filter<ServiceNode> expression = Filters.expression(request.options(), ServiceNodeSelectors.ALL);
-        // A name is visible only if one of its instances is, which also requires read access to the node.
-        if (!expression.isEmpty() || !permissions.authorizer().allowsAll(Resource.NODE, Access.READ)) {
+        if (!expression.isEmpty()) {
             return watches.read(
                     Read.listing(
                                     new ListInstances(
@@ -42,6 +42,20 @@ public record CatalogListServices(Watches watches) implements ServiceMethod<DCSp
                                     IndexedServices::new)
                             .withAclFilter(permissions, AclFilters.INSTANCES)
                             .filteredByNodeMeta(permissions, Filters.orEmpty(request.nodeMetaFilters())),
+                    request.options());
+        }
+        if (!permissions.authorizer().allowsAll(Resource.NODE, Access.READ)) {
+            Map<String, String> nodeMeta = Filters.orEmpty(request.nodeMetaFilters());
+            // With metadata, an exact flag would reveal that of hidden nodes.
+            return watches.read(
+                    Read.listing(
+                                    new ListReadableServices(
+                                            Scope.ofPeer(request.peerName()), nodeMeta, permissions.authorizer()),
+                                    (found, meta) -> new IndexedServices(
+                                            found.services(),
+                                            meta.filteredByAcls(permissions.hasToken()
+                                                    && (found.incomplete() || !nodeMeta.isEmpty()))))
+                            .authorizedFor(permissions),
                     request.options());
         }
         return watches.read(

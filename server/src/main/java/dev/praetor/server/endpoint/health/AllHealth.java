@@ -1,14 +1,14 @@
 package dev.praetor.server.endpoint.health;
 
-import dev.praetor.base.Bytes;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.model.acl.rule.Access;
+import dev.praetor.model.acl.rule.Authorizer;
+import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.catalog.AllHealthRequest;
-import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.CheckServiceNodeSelectors;
 import dev.praetor.model.catalog.HealthPage;
-import dev.praetor.model.catalog.InstanceSet;
-import dev.praetor.model.request.PageInfo;
 import dev.praetor.model.request.Paging;
+import dev.praetor.model.request.QueryMeta;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.dispatch.ServiceMethod;
@@ -20,8 +20,7 @@ import dev.praetor.server.watch.ViewRule;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.catalog.ListHealthByService;
 import dev.praetor.state.config.HealthWithThresholds;
-import dev.praetor.state.table.Names;
-import java.util.ArrayList;
+import dev.praetor.state.config.PageHealth;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -36,96 +35,40 @@ public record AllHealth(Watches watches) implements ServiceMethod<AllHealthReque
                         Filters.normalizeTags(Objects.requireNonNullElse(request.tags(), List.of())), Map.of()),
                 request.passing() ? HealthFilter.PASSING : HealthFilter.ALL,
                 Filters.expression(request.options(), CheckServiceNodeSelectors.ALL));
-        Read<HealthWithThresholds.Result, Page, HealthPage> read = Read.listing(
-                new HealthWithThresholds(
-                        new ListHealthByService(Objects.requireNonNullElse(request.services(), List.of())),
-                        request.passing() && request.options().at() == null),
-                new Paged(matching, request.paging()),
-                (page, meta) -> new HealthPage(page.rows(), page.info(), meta.protectedIf(page.isProtected())));
-        return watches.read(read.withAclFilter(permissions, AclFilters.ALL_HEALTH), request.options());
+        HealthWithThresholds all = new HealthWithThresholds(
+                new ListHealthByService(Objects.requireNonNullElse(request.services(), List.of())),
+                request.passing() && request.options().at() == null);
+        Paging paging = request.paging();
+        if (paging.limit() <= 0 || paging.count()) {
+            // These need every instance, so callers with different filters and permissions share one evaluation.
+            return watches.read(
+                    Read.listing(all, new Selecting(matching, paging), AllHealth::response)
+                            .withAclFilter(permissions, AclFilters.ALL_HEALTH),
+                    request.options());
+        }
+        Authorizer authorizer = permissions.authorizer();
+        boolean readsAll =
+                authorizer.allowsAll(Resource.NODE, Access.READ) && authorizer.allowsAll(Resource.SERVICE, Access.READ);
+        // If the flag told whether this page skipped an instance, a caller could find hidden names by moving the
+        // cursor.
+        return watches.read(
+                Read.listing(
+                                new PageHealth(all, paging, readsAll ? Authorizer.everything() : authorizer, matching),
+                                (page, meta) ->
+                                        response(page, meta.filteredByAcls(!readsAll && permissions.hasToken())))
+                        .authorizedFor(permissions),
+                request.options());
     }
 
-    private record Page(List<CheckServiceNode> rows, PageInfo info, boolean isProtected) {}
+    private static HealthPage response(PageHealth.Page page, QueryMeta meta) {
+        return new HealthPage(page.rows(), page.info(), meta.protectedIf(page.isProtected()));
+    }
 
-    /** Selects a page of the matching instances. */
-    private record Paged(HealthServiceNodes.Matching matching, Paging paging)
-            implements ViewRule<HealthWithThresholds.Result, Page> {
+    private record Selecting(HealthServiceNodes.Matching matching, Paging paging)
+            implements ViewRule<HealthWithThresholds.Result, PageHealth.Page> {
         @Override
-        public Page apply(HealthWithThresholds.Result all) {
-            int start = start(all.instances());
-            if (all.thresholds().isEmpty()) {
-                InstanceSet rest = new InstanceSet(
-                        all.instances().subList(start, all.instances().size()), 0);
-                return page(matching.apply(rest).instances(), Integer.MAX_VALUE);
-            }
-            return protectedPage(all, start);
-        }
-
-        /** Filters each service as a whole, even if the cursor is among its instances. */
-        private Page protectedPage(HealthWithThresholds.Result all, int start) {
-            List<CheckServiceNode> instances = all.instances();
-            int from = start;
-            while (continuesService(instances, from)) {
-                from--;
-            }
-            List<CheckServiceNode> rest = new ArrayList<>();
-            int firstProtected = Integer.MAX_VALUE;
-            while (from < instances.size()) {
-                int to = from + 1;
-                while (continuesService(instances, to)) {
-                    to++;
-                }
-                double threshold = all.thresholds().getOrDefault(Names.lower(service(instances.get(from))), 0.0);
-                InstanceSet found = matching.apply(new InstanceSet(instances.subList(from, to), threshold));
-                List<CheckServiceNode> rows = found.instances();
-                int skipped = from < start ? start(rows) : 0;
-                if (found.isProtected() && skipped < rows.size()) {
-                    firstProtected = Math.min(firstProtected, rest.size());
-                }
-                rest.addAll(rows.subList(skipped, rows.size()));
-                from = to;
-            }
-            return page(rest, firstProtected);
-        }
-
-        private static boolean continuesService(List<CheckServiceNode> instances, int position) {
-            return position > 0
-                    && position < instances.size()
-                    && Names.same(service(instances.get(position - 1)), service(instances.get(position)));
-        }
-
-        private static String service(CheckServiceNode instance) {
-            return Objects.requireNonNull(instance.service()).service();
-        }
-
-        /** @param firstProtected the position of the first instance of a protected service */
-        private Page page(List<CheckServiceNode> rest, int firstProtected) {
-            if (paging.count() || !paging.isFull(rest.size() - 1)) {
-                return new Page(
-                        paging.count() ? List.of() : rest,
-                        new PageInfo(rest.size(), Bytes.EMPTY),
-                        firstProtected < rest.size());
-            }
-            List<CheckServiceNode> rows = List.copyOf(rest.subList(0, paging.limit()));
-            return new Page(
-                    rows,
-                    new PageInfo(rows.size(), ListHealthByService.position(rows.getLast())),
-                    firstProtected < rows.size());
-        }
-
-        /** Finds the first instance after the cursor by binary search. */
-        private int start(List<CheckServiceNode> instances) {
-            int low = 0;
-            int high = instances.size();
-            while (low < high) {
-                int middle = (low + high) >>> 1;
-                if (ListHealthByService.position(instances.get(middle)).compareTo(paging.after()) <= 0) {
-                    low = middle + 1;
-                } else {
-                    high = middle;
-                }
-            }
-            return low;
+        public PageHealth.Page apply(HealthWithThresholds.Result all) {
+            return PageHealth.select(all, paging, matching);
         }
     }
 }

@@ -30,6 +30,7 @@ import dev.praetor.state.interest.Query;
 import dev.praetor.state.mesh.TerminatingGateways;
 import dev.praetor.state.table.Scope;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /** Lists the instances of a service, or its mesh endpoints, with their nodes and checks. */
 public record HealthServiceNodes(Watches watches, DistanceSorter sorter)
@@ -86,7 +87,7 @@ public record HealthServiceNodes(Watches watches, DistanceSorter sorter)
 
     /** Selects the instances that match the filters. */
     public record Matching(ServiceFilter filter, HealthFilter health, Filter<CheckServiceNode> expression)
-            implements ViewRule<InstanceSet, InstanceSet> {
+            implements ViewRule<InstanceSet, InstanceSet>, UnaryOperator<InstanceSet> {
 
         /**
          * Returns the filters of a request.

@@ -39,12 +39,10 @@ public record InternalServiceDump(Watches watches)
                 Read.listing(
                                 new DumpServices(
                                         Scope.ofPeer(request.peerName()),
+                                        request.useServiceKind() ? request.serviceKind() : null,
                                         !request.nodesOnly()
                                                 && request.peerName().isEmpty()),
-                                new Matching(
-                                        request.useServiceKind(),
-                                        request.useServiceKind() ? request.serviceKind() : "",
-                                        Filters.expression(request.options(), CheckServiceNodeSelectors.ALL)),
+                                new Matching(Filters.expression(request.options(), CheckServiceNodeSelectors.ALL)),
                                 (dump, meta) -> new IndexedNodesWithGateways(
                                         imported(dump),
                                         Filters.keep(dump.instances(), instance -> !isImported(instance)),
@@ -82,25 +80,13 @@ public record InternalServiceDump(Watches watches)
                 : visible;
     }
 
-    /**
-     * Selects the instances of a kind that match the filter expression.
-     */
-    record Matching(boolean filterByKind, String kind, Filter<CheckServiceNode> expression)
-            implements ViewRule<DumpServices.Dump, DumpServices.Dump> {
-
+    /** Selects the instances that match the filter expression. */
+    record Matching(Filter<CheckServiceNode> expression) implements ViewRule<DumpServices.Dump, DumpServices.Dump> {
         @Override
         public DumpServices.Dump apply(DumpServices.Dump dump) {
-
-            return filterByKind || !expression.isEmpty()
-                    ? new DumpServices.Dump(Filters.keep(dump.instances(), this::matches), dump.gateways())
-                    : dump;
-        }
-
-        private boolean matches(CheckServiceNode instance) {
-            return (!filterByKind
-                            || (instance.service() != null
-                                    && instance.service().kind().equals(kind)))
-                    && expression.test(instance);
+            return expression.isEmpty()
+                    ? dump
+                    : new DumpServices.Dump(Filters.keep(dump.instances(), expression), dump.gateways());
         }
     }
 }

@@ -7,9 +7,9 @@ import dev.praetor.model.query.PreparedQueryExecuteRequest;
 import dev.praetor.model.request.QuerySource;
 import dev.praetor.server.endpoint.DistanceSorter;
 import dev.praetor.state.StateSnapshot;
-import dev.praetor.state.catalog.CatalogTables;
+import dev.praetor.state.catalog.ListNodesAtAddress;
 import dev.praetor.state.table.Names;
-import dev.praetor.state.tree.Cursor;
+import dev.praetor.state.table.Scope;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -95,12 +95,11 @@ public final class QueryOrder {
 
     /** Returns the name of the node at an address, or an empty string. */
     private static String nodeAt(String address, StateSnapshot state) {
-        Cursor<Node> nodes = state.table(CatalogTables.NODES).rows().prefix(new byte[0]);
-        while (!address.isEmpty() && nodes.next()) {
-            if (nodes.value().address().equals(address)) {
-                return nodes.value().node();
-            }
-        }
-        return "";
+        return new ListNodesAtAddress(Scope.LOCAL, address)
+                .run(state).value().stream()
+                        .filter(node -> !address.isEmpty() && node.address().equals(address))
+                        .map(Node::node)
+                        .findFirst()
+                        .orElse("");
     }
 }
