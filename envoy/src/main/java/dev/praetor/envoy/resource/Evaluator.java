@@ -3,8 +3,11 @@ package dev.praetor.envoy.resource;
 import dev.praetor.base.memory.Budget;
 import dev.praetor.envoy.type.Meter;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +22,11 @@ public final class Evaluator implements Reader {
 
     private final Function<Key<?>, @Nullable Object> inputs;
     private final Budget budget;
+    private final @Nullable Evaluator earlier;
     private final Map<Key<?>, Object> outcomes = new HashMap<>();
+
+    /** The keys that each computed value has read, in order. */
+    private final Map<Key<?>, List<Key<?>>> reads = new HashMap<>();
 
     /** Creates an evaluator whose inputs come from a function, which returns null for an input that is loading. */
     public Evaluator(Function<Key<?>, @Nullable Object> inputs) {
@@ -28,22 +35,37 @@ public final class Evaluator implements Reader {
 
     /** @param budget pays for the values that the evaluator holds. Once it is used up, all further values fail */
     public Evaluator(Function<Key<?>, @Nullable Object> inputs, Budget budget) {
+        this(inputs, budget, null);
+    }
+
+    private Evaluator(Function<Key<?>, @Nullable Object> inputs, Budget budget, @Nullable Evaluator earlier) {
         this.inputs = inputs;
         this.budget = budget;
+        this.earlier = earlier;
+    }
+
+    /** Returns an evaluator for other inputs. It reuses each value that this one has already computed from equal values. */
+    public Evaluator with(Function<Key<?>, @Nullable Object> changedInputs) {
+        return new Evaluator(changedInputs, budget, this);
     }
 
     @Override
     @SuppressWarnings("unchecked") // a key's value has the key's type
     public <T> T get(Key<T> key) {
+        Object outcome = outcome(key);
+        if (outcome instanceof UnavailableException unavailable) {
+            throw unavailable;
+        }
+        return (T) outcome;
+    }
+
+    private Object outcome(Key<?> key) {
         Object outcome = outcomes.get(key);
         if (outcome == null) {
             outcome = evaluate(key);
             outcomes.put(key, outcome);
         }
-        if (outcome instanceof UnavailableException unavailable) {
-            throw unavailable;
-        }
-        return (T) outcome;
+        return outcome;
     }
 
     private Object evaluate(Key<?> key) {
@@ -66,15 +88,33 @@ public final class Evaluator implements Reader {
     }
 
     private Object compute(Derived<?> key) {
+        if (earlier != null && hasEqualReads(key, earlier)) {
+            return Objects.requireNonNull(earlier.outcomes.get(key));
+        }
+        Set<Key<?>> read = new LinkedHashSet<>();
+        Reader recording = new Reader() {
+            @Override
+            public <T> T get(Key<T> other) {
+                read.add(other);
+                return Evaluator.this.get(other);
+            }
+        };
         Meter meter = new Meter(Meter.LIMIT);
         Object value;
         try {
-            value = meter.run(() -> key.compute(this));
+            value = meter.run(() -> key.compute(recording));
         } catch (RuntimeException e) {
             budget.charge(meter.spent() / FAILURE_DIVISOR);
             throw e;
         }
-        budget.charge(Derived.retainedBytes(value, meter));
+        budget.charge(Derived.retainedBytes(value, meter) + (long) ELEMENT_BYTES * read.size());
+        reads.put(key, List.copyOf(read));
         return value;
+    }
+
+    /** Stops at the first difference, because the computation might not read the later keys anymore. */
+    private boolean hasEqualReads(Key<?> key, Evaluator other) {
+        List<Key<?>> read = other.reads.get(key);
+        return read != null && read.stream().allMatch(each -> outcome(each).equals(other.outcomes.get(each)));
     }
 }

@@ -43,7 +43,7 @@ final class ProxyComparison {
     ProxyComparison(SnapshotInputs before, SnapshotInputs after, Budget budget) {
         this.budget = budget;
         this.before = new Evaluator(key -> charged(before.get(key)), budget);
-        this.after = new Evaluator(key -> charged(after.get(key)), budget);
+        this.after = this.before.with(key -> charged(after.get(key)));
     }
 
     /** Chains and lists are built for each key. Other inputs mostly refer to the state. */

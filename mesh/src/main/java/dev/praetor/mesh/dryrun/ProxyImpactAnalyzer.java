@@ -13,9 +13,8 @@ import dev.praetor.model.config.batch.ProxyImpact;
 import dev.praetor.server.endpoint.config.ImpactAnalyzer;
 import dev.praetor.server.endpoint.config.StoredNames;
 import dev.praetor.state.StateSnapshot;
-import dev.praetor.state.catalog.CatalogTables;
+import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.catalog.ServiceInstance;
-import dev.praetor.state.table.Scope;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -43,11 +42,9 @@ public final class ProxyImpactAnalyzer implements ImpactAnalyzer {
 
     @Override
     public ProxyImpact compare(StateSnapshot before, StateSnapshot after, Environment environment, Authorizer caller) {
-        List<ServiceInstance> proxies =
-                before.table(CatalogTables.SERVICES).rows().prefix(Scope.LOCAL.prefix()).toList().stream()
-                        .filter(instance ->
-                                KINDS.contains(instance.service().kind()) && mayRead(caller, instance, before))
-                        .toList();
+        List<ServiceInstance> proxies = CatalogReads.proxies(before).stream()
+                .filter(instance -> KINDS.contains(instance.service().kind()) && mayRead(caller, instance, before))
+                .toList();
         ProxyComparison comparison = new ProxyComparison(
                 new SnapshotInputs(before, before, environment, caller),
                 new SnapshotInputs(after, before, environment, caller),
