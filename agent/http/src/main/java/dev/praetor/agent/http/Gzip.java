@@ -3,8 +3,11 @@ package dev.praetor.agent.http;
 import dev.praetor.base.memory.Headroom;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.util.Arrays;
 import java.util.Locale;
+import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +15,15 @@ import org.jspecify.annotations.Nullable;
 public final class Gzip {
     /** Smaller bodies fit in one packet anyway. */
     static final int MIN_BYTES = 1400;
+
+    private static final int SAMPLE_BYTES = 8 << 10;
+    private static final int SAMPLES = 3;
+
+    /** Smaller bodies are not sampled, because that would cost almost as much as compressing them. */
+    private static final int MIN_SAMPLED_BYTES = 64 << 10;
+
+    /** Just below the 75% to which random data in Base64 shrinks. */
+    private static final int MAX_USEFUL_PERCENT = 72;
 
     private Gzip() {}
 
@@ -48,16 +60,49 @@ public final class Gzip {
         }
     }
 
-    /** Compresses on the calling thread, which can take long for large inputs. */
-    public static byte[] compress(byte[] bytes) {
+    /**
+     * Compresses a response for speed, on the calling thread. Data that hardly shrinks takes the longest to compress, so it is only
+     * wrapped.
+     */
+    static byte[] compress(byte[] bytes) {
+        boolean shrinks = bytes.length < MIN_SAMPLED_BYTES || hasCompressibleSample(bytes);
+        return compress(bytes, shrinks ? Deflater.BEST_SPEED : Deflater.NO_COMPRESSION);
+    }
+
+    /** Compresses a file that is sent many times. */
+    public static byte[] compressWell(byte[] bytes) {
+        return compress(bytes, Deflater.DEFAULT_COMPRESSION);
+    }
+
+    private static boolean hasCompressibleSample(byte[] bytes) {
+        for (int sample = 1; sample <= SAMPLES; sample++) {
+            int from = bytes.length / (SAMPLES + 1) * sample;
+            int compressed = compress(Arrays.copyOfRange(bytes, from, from + SAMPLE_BYTES), Deflater.BEST_SPEED).length;
+            if (compressed * 100 < SAMPLE_BYTES * MAX_USEFUL_PERCENT) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static byte[] compress(byte[] bytes, int level) {
         // Data that compresses badly makes the buffer grow to the input size, and it is then copied.
-        Headroom.PROCESS.require(bytes.length * 3L / 2, "the compressed response");
-        ByteArrayOutputStream out = new ByteArrayOutputStream(Math.max(512, bytes.length / 4));
-        try (GZIPOutputStream gzip = new GZIPOutputStream(out, 4096)) {
+        Headroom.PROCESS.require(
+                bytes.length * (level == Deflater.NO_COMPRESSION ? 4L : 3L) / 2, "the compressed response");
+        int expected = level == Deflater.NO_COMPRESSION ? bytes.length + bytes.length / 256 : bytes.length / 4;
+        ByteArrayOutputStream out = new ByteArrayOutputStream(Math.max(512, expected));
+        try (GZIPOutputStream gzip = new AtLevel(out, Math.clamp(expected, 512, 64 << 10), level)) {
             gzip.write(bytes);
         } catch (IOException cause) {
             throw new UncheckedIOException(cause);
         }
         return out.toByteArray();
+    }
+
+    private static final class AtLevel extends GZIPOutputStream {
+        AtLevel(OutputStream out, int bufferBytes, int level) throws IOException {
+            super(out, bufferBytes);
+            def.setLevel(level);
+        }
     }
 }

@@ -24,7 +24,7 @@ record PageFile(String contentType, Variant plain, @Nullable Variant compressed)
 
     static PageFile of(String name, byte[] bytes) {
         String tag = tag(bytes);
-        byte[] gzipped = Gzip.compress(bytes);
+        byte[] gzipped = Gzip.compressWell(bytes);
         return new PageFile(
                 ContentTypes.of(name, bytes),
                 new Variant(bytes, '"' + tag + '"'),
