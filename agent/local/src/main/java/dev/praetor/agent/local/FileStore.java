@@ -10,9 +10,12 @@ import dev.praetor.model.wire.JsonReader;
 import dev.praetor.model.wire.JsonWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -38,6 +41,9 @@ import org.slf4j.LoggerFactory;
 public final class FileStore implements DefinitionStore, AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger("agent");
+
+    /** The most that every disk writes atomically. */
+    private static final int SECTOR_BYTES = 512;
 
     private final Path services;
     private final Path checks;
@@ -113,10 +119,41 @@ public final class FileStore implements DefinitionStore, AutoCloseable {
     /** A full disk can still delete the previous state, which would bring a failed check back as passing. */
     private void putState(CheckState state) throws IOException {
         try {
-            put(states, state.checkId(), state, CheckStateCodec.INSTANCE);
+            if (!renew(state)) {
+                put(states, state.checkId(), state, CheckStateCodec.INSTANCE);
+            }
         } catch (IOException cause) {
             drop(states, state.checkId());
             throw cause;
+        }
+    }
+
+    /**
+     * Saves a heartbeat that repeats the stored status, in place and without a sync. A power failure leaves either
+     * heartbeat intact, because the file fits in one sector and keeps its size: shorter contents are padded with
+     * spaces. The earlier heartbeat only makes the check expire early.
+     *
+     * @return false if the state needs a durable write
+     */
+    private boolean renew(CheckState state) {
+        Path file = states.resolve(PrivateFiles.nameOf(state.checkId()));
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+            byte[] stored = Channels.newInputStream(channel).readAllBytes();
+            CheckState last = JsonReader.decode(stored, CheckStateCodec.INSTANCE, JsonMode.LENIENT);
+            byte[] content = JsonWriter.encode(state, CheckStateCodec.INSTANCE);
+            if (!last.status().equals(state.status())
+                    || last.expires() == 0
+                    || state.expires() < last.expires()
+                    || content.length > stored.length
+                    || stored.length > SECTOR_BYTES) {
+                return false;
+            }
+            Arrays.fill(stored, (byte) ' ');
+            System.arraycopy(content, 0, stored, 0, content.length);
+            Channels.newOutputStream(channel.position(0)).write(stored);
+            return true;
+        } catch (IOException | JsonException unusable) {
+            return false;
         }
     }
 

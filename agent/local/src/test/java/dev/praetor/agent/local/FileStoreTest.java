@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.build.FileSyncs;
 import dev.praetor.model.catalog.ServiceAddress;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,6 +13,8 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -156,6 +159,37 @@ class FileStoreTest {
         try (FileStore store = new FileStore(directory)) {
             assertThat(await(store.write(List.of(new StoreChange.PutService(web())))))
                     .isInstanceOf(Outcome.Failure.class);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {10, 100})
+    void syncsAHeartbeatOnlyIfItChangesTheStatus(int heartbeats) throws IOException {
+        try (FileStore store = new FileStore(directory)) {
+            Consumer<CheckState> save = state -> await(store.write(List.of(new StoreChange.PutState(state))));
+            save.accept(new CheckState("x", "the first output", "passing", 1000));
+
+            assertThat(FileSyncs.under(
+                            directory,
+                            () -> IntStream.rangeClosed(1, heartbeats)
+                                    .forEach(beat ->
+                                            save.accept(new CheckState("x", "beat " + beat, "passing", 1000L + beat)))))
+                    .isEmpty();
+            assertThat(store.load().states())
+                    .containsExactly(new CheckState("x", "beat " + heartbeats, "passing", 1000L + heartbeats));
+
+            assertThat(FileSyncs.under(directory, () -> {
+                        save.accept(new CheckState("x", "", "warning", 2000));
+                        save.accept(new CheckState("x", "", "warning", 1999));
+                    }))
+                    .as("the file and its directory, for a new status and for an earlier deadline")
+                    .hasSize(4);
+
+            String output = "x".repeat(512);
+            save.accept(new CheckState("x", output, "warning", 2001));
+            assertThat(FileSyncs.under(directory, () -> save.accept(new CheckState("x", output, "warning", 2002))))
+                    .as("a write of several sectors could tear")
+                    .hasSize(2);
         }
     }
 }
