@@ -7,20 +7,27 @@ import java.math.RoundingMode;
 /** Formats floating-point numbers like Go, with the fewest digits that round-trip. Pure. */
 public final class GoFloat {
 
+    /** Smaller integers, such as most counts, are exact as floats and are written as plain digits in every format. */
+    private static final int PLAIN_LIMIT = 1_000_000;
+
     private GoFloat() {}
 
     /** Formats a finite number like {@code encoding/json}, with an exponent outside [1e-6, 1e21). */
     public static String json(double value) {
-        return value == 0 ? zero(value) : json(shortest(value));
+        return isPlain(value) ? plain(value) : json(shortest(value));
     }
 
     /** Like {@link #json(double)}, for a finite float. */
     public static String json(float value) {
-        return value == 0 ? zero(value) : json(shortest(value));
+        return isPlain(value) ? plain(value) : json(shortest(value));
     }
 
-    private static String zero(double value) {
-        return 1 / value < 0 ? "-0" : "0";
+    private static boolean isPlain(double value) {
+        return Math.abs(value) < PLAIN_LIMIT && value == (int) value;
+    }
+
+    private static String plain(double value) {
+        return value == 0 && 1 / value < 0 ? "-0" : Integer.toString((int) value);
     }
 
     private static String json(BigDecimal number) {
@@ -43,6 +50,9 @@ public final class GoFloat {
         }
         if (value == 0) {
             return "0";
+        }
+        if (isPlain(value)) {
+            return plain(value);
         }
         BigDecimal number = shortest(value);
         int exponent = exponent(number);

@@ -1,17 +1,20 @@
 package dev.praetor.base.metrics;
 
+import dev.praetor.base.Lists;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The metric families that Prometheus output includes from startup, at zero (metrics.md section 3). Loaded on each
- * scrape, because scrapes are rare.
+ * The metric families that Prometheus output includes from startup, at zero (metrics.md section 3). Loaded on the
+ * first scrape.
  */
 final class DeclaredFamilies {
+
+    private static final List<Declared> AGENT = read("declared-families.txt");
+    private static final List<Declared> SERVER = Lists.concat(AGENT, read("declared-server-families.txt"));
 
     private DeclaredFamilies() {}
 
@@ -34,11 +37,7 @@ final class DeclaredFamilies {
     }
 
     static List<Declared> of(boolean server) {
-        List<Declared> families = new ArrayList<>(read("declared-families.txt"));
-        if (server) {
-            families.addAll(read("declared-server-families.txt"));
-        }
-        return families;
+        return server ? SERVER : AGENT;
     }
 
     private static List<Declared> read(String resource) {

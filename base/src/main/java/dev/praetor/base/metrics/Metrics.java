@@ -6,6 +6,7 @@ import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +17,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.ObjDoubleConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -110,7 +110,11 @@ public final class Metrics implements AutoCloseable {
     private void pushRestricted() {
         Sinks targets = sinks;
         if (targets != null) {
-            forEachRestricted(names::requests, _ -> true, targets::emit);
+            forEachRestricted(
+                    names::requests,
+                    _ -> true,
+                    (name, all) -> all.forEach(
+                            series -> targets.emit(new Id(Kind.GAUGE, name, series.labels()), series.value())));
         }
     }
 
@@ -178,21 +182,22 @@ public final class Metrics implements AutoCloseable {
      * Registers a gauge that only some readers may see. It is left out wherever the reader is unknown: in {@link
      * #listen}, in {@link #signalText}, and in sinks unless a filter has exactly its name.
      *
-     * @param source returns the current series for each read, so none is ever stale. It bounds their number
+     * @param source returns the current series for each read, so none is ever stale. It bounds their number, and gives
+     *     all of them the same label names, in alphabetical order
      */
     public void restrictedGauge(String name, Supplier<List<RestrictedSeries>> source) {
         restricted.put(name, source);
     }
 
-    private void forEachRestricted(Predicate<String> wanted, Predicate<String> readable, ObjDoubleConsumer<Id> reader) {
+    private void forEachRestricted(
+            Predicate<String> wanted, Predicate<String> readable, BiConsumer<String, List<RestrictedSeries>> reader) {
         restricted.forEach((name, source) -> {
             if (wanted.test(name) && names.allows(names.gauge(name))) {
                 Tasks.run("metrics_collector", () -> {
-                    for (RestrictedSeries series : source.get()) {
-                        if (readable.test(series.subject())) {
-                            reader.accept(
-                                    Id.of(Kind.GAUGE, name, series.labels().toArray(Label[]::new)), series.value());
-                        }
+                    List<RestrictedSeries> visible = new ArrayList<>(source.get());
+                    visible.removeIf(series -> !readable.test(series.subject()));
+                    if (!visible.isEmpty()) {
+                        reader.accept(name, SeriesOrder.distinct(visible));
                     }
                 });
             }
@@ -238,8 +243,7 @@ public final class Metrics implements AutoCloseable {
     public byte[] json(Predicate<String> readable) {
         MetricsJson json = new MetricsJson(reportedStart());
         report(json);
-        forEachRestricted(
-                _ -> true, readable, (id, value) -> json.gauge(names.fullName(id), id.labels(), (float) value));
+        forEachRestricted(_ -> true, readable, (name, series) -> json.gauges(names.gauge(name), series));
         return json.text().getBytes(StandardCharsets.UTF_8);
     }
 
@@ -305,7 +309,7 @@ public final class Metrics implements AutoCloseable {
         }
         collect();
         PrometheusText text = new PrometheusText(names, server);
-        forEachRestricted(_ -> true, readable, (id, value) -> text.familyGauge(id, (float) value));
+        forEachRestricted(_ -> true, readable, text::gauges);
         synchronized (this) {
             long now = clock.wallMillis();
             gauges.forEach((id, gauge) -> {

@@ -34,6 +34,17 @@ final class MetricsJson implements IntervalFormat {
         end(gauges, name, labels, out);
     }
 
+    /** Adds all series of a gauge, which are sorted. */
+    void gauges(String name, List<RestrictedSeries> all) {
+        String start = begin(name).append(",\"Value\":").toString();
+        StringBuilder out = new StringBuilder(all.size() * (start.length() + 64));
+        for (RestrictedSeries series : all) {
+            out.append(out.isEmpty() ? "" : ",").append(start).append(GoFloat.json((float) series.value()));
+            labels(series.labels(), out);
+        }
+        gauges.put(name, out.toString());
+    }
+
     @Override
     public void counter(String name, List<Label> labels, Aggregate values) {
         aggregate(counters, name, labels, values);
@@ -67,15 +78,19 @@ final class MetricsJson implements IntervalFormat {
 
     private static void end(SortedMap<String, String> into, String name, List<Label> labels, StringBuilder out) {
         StringBuilder key = new StringBuilder(name);
+        labels.forEach(label -> key.append(';').append(label.name()).append('=').append(label.value()));
+        labels(labels, out);
+        into.put(key.toString(), out.toString());
+    }
+
+    /** Writes the labels and closes the metric. */
+    private static void labels(List<Label> labels, StringBuilder out) {
         out.append(",\"Labels\":{");
-        String separator = "";
-        for (Label label : labels) {
-            JsonText.quote(out.append(separator), label.name());
-            JsonText.quote(out.append(':'), label.value());
-            key.append(';').append(label.name()).append('=').append(label.value());
-            separator = ",";
+        for (int i = 0; i < labels.size(); i++) {
+            JsonText.quote(i == 0 ? out : out.append(','), labels.get(i).name());
+            JsonText.quote(out.append(':'), labels.get(i).value());
         }
-        into.put(key.toString(), out.append("}}").toString());
+        out.append("}}");
     }
 
     String text() {

@@ -71,6 +71,28 @@ final class PrometheusText {
         }
     }
 
+    /** Adds all series of a gauge, which are sorted and have the same label names. Like {@link #familyGauge}, it omits the host. */
+    void gauges(String gauge, List<RestrictedSeries> all) {
+        String name = MetricNameSanitizer.prometheus(names.counter(gauge));
+        List<String> labelNames = all.getFirst().labels().stream()
+                .map(label -> MetricNameSanitizer.prometheus(label.name()))
+                .toList();
+        StringBuilder out = new StringBuilder(all.size() * (name.length() + 48));
+        for (RestrictedSeries series : all) {
+            out.append(name);
+            for (int i = 0; i < labelNames.size(); i++) {
+                label(
+                        out.append(i == 0 ? '{' : ','),
+                        labelNames.get(i),
+                        series.labels().get(i).value());
+            }
+            out.append(labelNames.isEmpty() ? " " : "} ")
+                    .append(GoFloat.general((float) series.value()))
+                    .append('\n');
+        }
+        put(name, "gauge", "", out.toString());
+    }
+
     void counter(Id id, Sample sample) {
         String fullName = names.fullName(id);
         if (sample.totalCount() > 0 && names.allows(fullName)) {
@@ -142,22 +164,24 @@ final class PrometheusText {
         sorted.sort(Comparator.comparing(Label::name));
         StringBuilder out = new StringBuilder();
         for (Label label : sorted) {
-            out.append(out.isEmpty() ? "" : ",")
-                    .append(MetricNameSanitizer.prometheus(label.name()))
-                    .append("=\"");
-            out.append(label.value().replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n"));
-            out.append('"');
+            label(out.append(out.isEmpty() ? "" : ","), MetricNameSanitizer.prometheus(label.name()), label.value());
         }
         return out.toString();
     }
 
+    private static void label(StringBuilder out, String name, String value) {
+        out.append(name)
+                .append("=\"")
+                .append(value.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n"))
+                .append('"');
+    }
+
     byte[] bytes() {
-        StringBuilder out = new StringBuilder(64 * 1024);
+        List<String> parts = new ArrayList<>();
         families.forEach((name, family) -> {
-            out.append("# HELP ").append(name).append(' ').append(family.help()).append('\n');
-            out.append("# TYPE ").append(name).append(' ').append(family.type()).append('\n');
-            family.series().values().forEach(out::append);
+            parts.add("# HELP " + name + " " + family.help() + "\n# TYPE " + name + " " + family.type() + "\n");
+            parts.addAll(family.series().values());
         });
-        return out.toString().getBytes(StandardCharsets.UTF_8);
+        return String.join("", parts).getBytes(StandardCharsets.UTF_8);
     }
 }

@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.ManualTimers;
+import dev.praetor.build.AllocatedBytes;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Covers metrics.md section 1 and 1.1. */
@@ -139,5 +142,46 @@ class MetricsTest {
                         + "][C] 'consul.client.rpc': Count: 2 Sum: 2.000 LastUpdated: " + end + "\n[" + start
                         + "][S] 'consul.kvs.apply_[x]': Count: 2 Min: 1.000 Mean: 1.500 Max: 2.000 Stddev: 0.707"
                         + " Sum: 3.000 LastUpdated: " + end + "\n");
+    }
+
+    private Metrics withSeries(List<String> services) {
+        Metrics exported = new Metrics(names, Duration.ofMinutes(1), List.of(), clock, timers);
+        List<RestrictedSeries> series = services.stream()
+                .map(service -> new RestrictedSeries(
+                        service, List.of(new Label("service", service), new Label("status", "passing")), 12))
+                .toList();
+        exported.restrictedGauge("praetor.service.instances", () -> series);
+        return exported;
+    }
+
+    @Test
+    void aSeriesCostsLittleMoreThanItsText() {
+        List<Function<Metrics, byte[]>> formats =
+                List.of(each -> each.json(_ -> true), each -> each.prometheus(_ -> true));
+        Metrics few =
+                withSeries(IntStream.range(0, 300).mapToObj(i -> "svc-" + i).toList());
+        Metrics many =
+                withSeries(IntStream.range(0, 3000).mapToObj(i -> "svc-" + i).toList());
+        for (Function<Metrics, byte[]> format : formats) {
+            long work = AllocatedBytes.by(
+                            () -> assertThat(format.apply(many).length).isPositive())
+                    - AllocatedBytes.by(
+                            () -> assertThat(format.apply(few).length).isPositive());
+            assertThat(work).isLessThan(8L * (format.apply(many).length - format.apply(few).length));
+        }
+    }
+
+    @Test
+    void restrictedSeriesAreSortedEscapedAndDistinctAfterTruncation() {
+        String longName = "x".repeat(Id.MAX_LENGTH);
+        assertThat(withSeries(List.of(longName + 1, "b\"\n", longName + 2, "a")).prometheus(_ -> true))
+                .asString(StandardCharsets.UTF_8)
+                .contains("""
+                    consul_praetor_service_instances gauge
+                    consul_praetor_service_instances{service="a",status="passing"} 12
+                    consul_praetor_service_instances{service="b\\"\\n",status="passing"} 12
+                    consul_praetor_service_instances{service="%s",status="passing"} 12
+                    #\
+                    """.formatted(longName));
     }
 }

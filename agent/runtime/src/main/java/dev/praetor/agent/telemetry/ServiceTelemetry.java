@@ -9,14 +9,18 @@ import dev.praetor.base.time.Clock;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.state.database.DatabaseArbiter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.stream.Stream;
 
 /** The {@code praetor.service.*} gauges, which only the leader reports. They are counted when read. Thread-safe. */
 public final class ServiceTelemetry {
+
+    private static final Label PASSING = new Label("status", HealthCheck.PASSING);
+    private static final Label WARNING = new Label("status", HealthCheck.WARNING);
+    private static final Label CRITICAL = new Label("status", HealthCheck.CRITICAL);
 
     private final Metrics metrics;
     private final Consensus consensus;
@@ -66,17 +70,14 @@ public final class ServiceTelemetry {
     }
 
     private List<RestrictedSeries> instances() {
-        return counts().stream()
-                .flatMap(count -> Stream.of(
-                        series(count, HealthCheck.PASSING, count.passing()),
-                        series(count, HealthCheck.WARNING, count.warning()),
-                        series(count, HealthCheck.CRITICAL, count.critical())))
-                .toList();
-    }
-
-    private static RestrictedSeries series(Count count, String status, int instances) {
-        List<Label> labels = List.of(new Label("service", count.service()), new Label("status", status));
-        return new RestrictedSeries(count.service(), labels, instances);
+        List<RestrictedSeries> series = new ArrayList<>();
+        for (Count count : counts()) {
+            Label service = new Label("service", count.service());
+            series.add(new RestrictedSeries(count.service(), List.of(service, CRITICAL), count.critical()));
+            series.add(new RestrictedSeries(count.service(), List.of(service, PASSING), count.passing()));
+            series.add(new RestrictedSeries(count.service(), List.of(service, WARNING), count.warning()));
+        }
+        return series;
     }
 
     /** Only the affected services have a series. */
