@@ -1,6 +1,7 @@
 package dev.praetor.agent.dns.answer;
 
 import dev.praetor.agent.dns.message.Data;
+import dev.praetor.agent.dns.message.DnsName;
 import dev.praetor.agent.dns.message.DnsQuestion;
 import dev.praetor.agent.dns.message.MessageWriter;
 import dev.praetor.agent.dns.message.Query;
@@ -12,7 +13,9 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -272,6 +275,7 @@ public final class Template {
         word(out, 32, chainLength(draft.answers()));
         int at = HEADER_BYTES;
         int uncompressed = questionEnd;
+        Map<DnsName, Integer> glue = glueByName(draft.additional());
         for (int i = 0; i < answerStarts.length; i++) {
             ResourceRecord record = draft.answers().get(i);
             int length = uncompressedLength(record);
@@ -281,7 +285,7 @@ public final class Template {
             word(out, at + 6, NONE);
             if (record.data() instanceof Data.Service service) {
                 int end = i + 1 < answerStarts.length ? answerStarts[i + 1] : answersEnd;
-                word(out, at + 6, glue(draft, service));
+                word(out, at + 6, glue.getOrDefault(service.target(), NONE));
                 word(out, at + 8, end - service.target().length() - answerStarts[i]);
                 word(out, at + 10, service.target().length());
             }
@@ -339,24 +343,23 @@ public final class Template {
         for (int position : pointers) {
             int target = (message[position] & 0x3F) << 8 | message[position + 1] & 0xFF;
             if (target >= questionEnd && target < answersEnd) {
-                int answer = 0;
-                while (answer + 1 < answerStarts.length && answerStarts[answer + 1] <= target) {
-                    answer++;
-                }
+                int found = Arrays.binarySearch(answerStarts, target);
+                int answer = found >= 0 ? found : -found - 2;
                 moved.add(new int[] {position, answer, target - answerStarts[answer]});
             }
         }
         return moved;
     }
 
-    private static int glue(Draft draft, Data.Service service) {
-        List<ResourceRecord> additional = draft.additional();
+    /** Returns the position of each name's first address among the additional records. */
+    private static Map<DnsName, Integer> glueByName(List<ResourceRecord> additional) {
+        Map<DnsName, Integer> glue = new HashMap<>();
         for (int i = 0; i < additional.size(); i++) {
-            if (additional.get(i).isAddress() && additional.get(i).owner().equals(service.target())) {
-                return i;
+            if (additional.get(i).isAddress()) {
+                glue.putIfAbsent(additional.get(i).owner(), i);
             }
         }
-        return NONE;
+        return glue;
     }
 
     private static int uncompressedLength(ResourceRecord record) {
