@@ -1,12 +1,16 @@
 package dev.praetor.model.verdict;
 
+import dev.praetor.base.Lists;
 import dev.praetor.model.catalog.CheckServiceNode;
+import dev.praetor.model.catalog.HealthCheck;
+import dev.praetor.model.catalog.HealthCounts;
 import dev.praetor.model.catalog.Node;
 import dev.praetor.model.catalog.NodeService;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -32,7 +36,7 @@ public record CatalogHealth(List<ServiceHealth> services, List<Failure> nodes) {
     /** The destination's service is empty unless the instance is a proxy. */
     public record Instance(Key key, Key destination, List<FailingCheck> failing) {}
 
-    /** Lists at least the instances that fail or have a sidecar. */
+    /** Lists at least the instances that fail or have a failing sidecar. */
     public record Service(String name, String peer, boolean isProxy, int count, List<Instance> instances) {}
 
     /** Judges a service that has at least one instance. */
@@ -41,34 +45,62 @@ public record CatalogHealth(List<ServiceHealth> services, List<Failure> nodes) {
         return new CatalogHealth(List.of(judge(service, byDestination(proxies.stream()))), List.of());
     }
 
-    /** Judges all local and imported instances, and the nodes of the checks that are not passing. */
-    public static CatalogHealth ofInstances(List<CheckServiceNode> entries, List<FailingCheck> failing) {
-        Map<List<String>, List<Instance>> byService = new HashMap<>();
+    /** Judges all local and imported instances, and the nodes of the checks. Passing instances are only counted. */
+    public static CatalogHealth ofInstances(List<CheckServiceNode> entries, List<HealthCheck> checks) {
+        Set<String> nodesOfFailingProxies = entries.stream()
+                .filter(entry -> isProxy(entry) && fails(entry))
+                .map(entry -> Objects.requireNonNull(entry.node()).node())
+                .collect(Collectors.toSet());
+        Map<List<String>, List<CheckServiceNode>> byService = new HashMap<>();
         for (CheckServiceNode entry : entries) {
-            Node node = entry.node();
-            NodeService service = entry.service();
-            if (node != null && service != null) {
-                String peer = node.peerName();
+            if (entry.node() != null && entry.service() != null) {
                 byService
-                        .computeIfAbsent(List.of(service.service(), peer), _ -> new ArrayList<>())
-                        .add(new Instance(
-                                new Key(peer, service.service(), node.node(), service.id()),
-                                new Key(
-                                        peer,
-                                        service.proxy().destinationServiceName(),
-                                        node.node(),
-                                        service.proxy().destinationServiceId()),
-                                FailingCheck.failing(entry.checks())));
+                        .computeIfAbsent(
+                                List.of(entry.service().service(), entry.node().peerName()), _ -> new ArrayList<>())
+                        .add(entry);
             }
         }
         List<Service> services = new ArrayList<>();
-        byService.forEach((name, instances) -> services.add(new Service(
+        byService.forEach((name, all) -> services.add(new Service(
                 name.getFirst(),
                 name.getLast(),
-                !instances.getFirst().destination().service().isEmpty(),
-                instances.size(),
-                instances)));
-        return ofDatacenter(services, failing);
+                isProxy(all.getFirst()),
+                all.size(),
+                all.stream()
+                        .filter(entry -> fails(entry)
+                                || nodesOfFailingProxies.contains(
+                                        Objects.requireNonNull(entry.node()).node()))
+                        .map(CatalogHealth::instanceOf)
+                        .toList())));
+        return ofDatacenter(services, FailingCheck.failing(checks));
+    }
+
+    private static boolean isProxy(CheckServiceNode entry) {
+        return entry.node() != null
+                && entry.service() != null
+                && !entry.service().proxy().destinationServiceName().isEmpty();
+    }
+
+    private static boolean fails(CheckServiceNode entry) {
+        for (HealthCheck check : Lists.orEmpty(entry.checks())) {
+            if (!check.isPassing()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static Instance instanceOf(CheckServiceNode entry) {
+        Node node = Objects.requireNonNull(entry.node());
+        NodeService service = Objects.requireNonNull(entry.service());
+        return new Instance(
+                new Key(node.peerName(), service.service(), node.node(), service.id()),
+                new Key(
+                        node.peerName(),
+                        service.proxy().destinationServiceName(),
+                        node.node(),
+                        service.proxy().destinationServiceId()),
+                FailingCheck.failing(entry.checks()));
     }
 
     /** Judges all services, and the nodes of the checks that are not passing. */
@@ -99,6 +131,29 @@ public record CatalogHealth(List<ServiceHealth> services, List<Failure> nodes) {
                         .flatMap(node -> Failure.of(node.getKey(), "", node.getValue()).stream())
                         .sorted(Failure.WORST_FIRST)
                         .toList());
+    }
+
+    public HealthCounts counts() {
+        return new HealthCounts(
+                equals(EMPTY),
+                countServices(HealthState.DOWN),
+                services.stream().filter(ServiceHealth::isSuspect).count(),
+                countServices(HealthState.DEGRADED),
+                countServices(HealthState.WARNING),
+                countServices(HealthState.MAINTENANCE),
+                countNodes(HealthState.CRITICAL),
+                countNodes(HealthState.WARNING),
+                countNodes(HealthState.MAINTENANCE));
+    }
+
+    private long countServices(HealthState state) {
+        return services.stream()
+                .filter(service -> service.state() == state && !service.isSuspect())
+                .count();
+    }
+
+    private long countNodes(HealthState state) {
+        return nodes.stream().filter(node -> node.state() == state).count();
     }
 
     private static Map<Key, List<FailingCheck>> byDestination(Stream<Instance> instances) {

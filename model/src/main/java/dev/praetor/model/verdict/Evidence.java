@@ -1,5 +1,6 @@
 package dev.praetor.model.verdict;
 
+import dev.praetor.model.catalog.HealthCounts;
 import dev.praetor.model.doctor.Finding;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +20,7 @@ public record Evidence(
         Coverage coverage,
         boolean isFiltered,
         boolean isServerHealthHidden,
-        CatalogHealth catalog,
+        HealthCounts catalog,
         long unhealthyServers,
         long missingServers,
         long failingPeerings,

@@ -1,5 +1,6 @@
 package dev.praetor.model.verdict;
 
+import dev.praetor.model.catalog.HealthCounts;
 import dev.praetor.model.doctor.Finding;
 import dev.praetor.model.doctor.Problem;
 import dev.praetor.model.verdict.Evidence.Coverage;
@@ -24,6 +25,14 @@ public record Verdict(Level level, List<String> sentences) {
         CRITICAL,
         UNKNOWN;
 
+        /** Returns {@link #UNKNOWN} for any text that names no other level. */
+        public static Level of(String text) {
+            return Stream.of(values())
+                    .filter(level -> level.text().equals(text))
+                    .findFirst()
+                    .orElse(UNKNOWN);
+        }
+
         public String text() {
             return name().toLowerCase(Locale.ROOT);
         }
@@ -33,9 +42,9 @@ public record Verdict(Level level, List<String> sentences) {
         return qualified(evidence, () -> ofAllVisible(evidence));
     }
 
-    /** The evidence covers only this service. */
-    public static Verdict ofService(String name, Evidence evidence) {
-        return qualified(evidence, () -> ofVisibleService(name, evidence));
+    /** The health and the evidence cover only this service. */
+    public static Verdict ofService(String name, CatalogHealth health, Evidence evidence) {
+        return qualified(evidence, () -> ofVisibleService(name, health, evidence));
     }
 
     public String summary() {
@@ -68,7 +77,7 @@ public record Verdict(Level level, List<String> sentences) {
         if (evidence.coverage() == Coverage.NONE) {
             return UNREADABLE;
         }
-        if (evidence.isFiltered() && evidence.catalog().equals(CatalogHealth.EMPTY)) {
+        if (evidence.isFiltered() && evidence.catalog().isEmpty()) {
             return new Verdict(Level.UNKNOWN, List.of("No instances are visible with your permissions"));
         }
         Verdict visible = judge.get();
@@ -90,11 +99,11 @@ public record Verdict(Level level, List<String> sentences) {
         return evidence.isFiltered() || evidence.coverage() != Coverage.ALL;
     }
 
-    private static Verdict ofVisibleService(String name, Evidence evidence) {
-        if (evidence.catalog().services().isEmpty()) {
+    private static Verdict ofVisibleService(String name, CatalogHealth health, Evidence evidence) {
+        if (health.services().isEmpty()) {
             return new Verdict(Level.CRITICAL, List.of(name + " has no instances"));
         }
-        ServiceHealth service = evidence.catalog().services().getFirst();
+        ServiceHealth service = health.services().getFirst();
         boolean rejects = evidence.rejectingServices() > 0;
         // A missing server is a failed instance of the service "consul" that the catalog no longer lists.
         boolean lacksServers = evidence.missingServers() > 0;
@@ -117,31 +126,27 @@ public record Verdict(Level level, List<String> sentences) {
     }
 
     private static Verdict ofAllVisible(Evidence evidence) {
-        CatalogHealth catalog = evidence.catalog();
+        HealthCounts catalog = evidence.catalog();
         List<String> sentences = new ArrayList<>();
-        addServices(sentences, catalog, HealthState.DOWN);
+        add(sentences, catalog.down(), "service", describe(HealthState.DOWN));
         addFindings(sentences, evidence, true);
         add(sentences, evidence.failingPeerings(), "peering", "failing");
         boolean isCritical = !sentences.isEmpty();
 
         add(sentences, evidence.missingServers(), "server", "missing");
         add(sentences, evidence.unhealthyServers(), "server", "unhealthy");
-        add(
-                sentences,
-                catalog.services().stream().filter(ServiceHealth::isSuspect).count(),
-                "service",
-                "suspect");
-        addServices(sentences, catalog, HealthState.DEGRADED);
-        add(sentences, nodes(catalog, HealthState.CRITICAL), "node", "failing");
+        add(sentences, catalog.suspect(), "service", "suspect");
+        add(sentences, catalog.degraded(), "service", describe(HealthState.DEGRADED));
+        add(sentences, catalog.criticalNodes(), "node", "failing");
         add(sentences, evidence.rejectingServices(), "service", "rejecting a configuration change");
         addFindings(sentences, evidence, false);
-        addServices(sentences, catalog, HealthState.WARNING);
-        add(sentences, nodes(catalog, HealthState.WARNING), "node", describe(HealthState.WARNING));
+        add(sentences, catalog.warning(), "service", describe(HealthState.WARNING));
+        add(sentences, catalog.warningNodes(), "node", describe(HealthState.WARNING));
         Level level = sentences.isEmpty() ? Level.PASSING : Level.WARNING;
 
         // Maintenance is intentional.
-        add(sentences, nodes(catalog, HealthState.MAINTENANCE), "node", "in maintenance");
-        addServices(sentences, catalog, HealthState.MAINTENANCE);
+        add(sentences, catalog.nodesInMaintenance(), "node", "in maintenance");
+        add(sentences, catalog.inMaintenance(), "service", describe(HealthState.MAINTENANCE));
         if (sentences.isEmpty()) {
             boolean seesAll = !isPartial(evidence) && !evidence.isServerHealthHidden();
             sentences.add(seesAll ? "All checks are passing" : "All visible checks are passing");
@@ -173,17 +178,6 @@ public record Verdict(Level level, List<String> sentences) {
                     case CONFIG_REJECTED -> evidence.rejectingServices() > 0;
                     default -> false;
                 });
-    }
-
-    private static long nodes(CatalogHealth catalog, HealthState state) {
-        return catalog.nodes().stream().filter(node -> node.state() == state).count();
-    }
-
-    private static void addServices(List<String> sentences, CatalogHealth catalog, HealthState state) {
-        long count = catalog.services().stream()
-                .filter(service -> service.state() == state && !service.isSuspect())
-                .count();
-        add(sentences, count, "service", describe(state));
     }
 
     private static void add(List<String> sentences, long count, String noun, String condition) {

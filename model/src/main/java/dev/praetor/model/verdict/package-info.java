@@ -2,8 +2,9 @@
  * The rules that decide whether a datacenter is healthy. Pure.
  *
  * <p>{@code status}, {@code doctor} and the web UI's banner must never disagree, so none has rules of its own. Each
- * caller collects {@link Evidence}, and {@link Verdict} judges it. The agent does that for the web UI. The two commands
- * share their own collector, because they also have to work with Consul and with earlier releases. The web UI's lists
+ * caller collects {@link Evidence}, and {@link Verdict} judges it. The agent does that for {@code doctor} and the web UI,
+ * and has a server count the catalog. {@code status} has its own collector, because it lists the failures, and also has
+ * to work with Consul. The web UI's lists
  * compute the state of each service themselves, and share the test cases in {@code serviceState.cases.txt}.
  *
  * <p>The findings of {@code doctor} are part of the evidence. Each counts at the level that {@code doctor} reports,

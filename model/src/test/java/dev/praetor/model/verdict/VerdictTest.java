@@ -20,7 +20,16 @@ final class VerdictTest {
 
     private static Verdict judge(String leader, int missingServers, Finding... findings) {
         return Verdict.ofDatacenter(new Evidence(
-                leader, Coverage.ALL, false, false, CatalogHealth.EMPTY, 0, missingServers, 0, 0, List.of(findings)));
+                leader,
+                Coverage.ALL,
+                false,
+                false,
+                CatalogHealth.EMPTY.counts(),
+                0,
+                missingServers,
+                0,
+                0,
+                List.of(findings)));
     }
 
     private static Verdict verdict(Level level, String... sentences) {
@@ -92,18 +101,9 @@ final class VerdictTest {
                                         new FailingCheck("n", id, checks, "web", "", HealthState.CRITICAL, "", "", 0))
                                 .toList()))
                 .toList();
-        Evidence evidence = new Evidence(
-                "s1",
-                Coverage.ALL,
-                false,
-                false,
-                CatalogHealth.ofService("web", web, List.of()),
-                0,
-                0,
-                0,
-                0,
-                List.of());
-        return List.of(Verdict.ofDatacenter(evidence), Verdict.ofService("web", evidence));
+        CatalogHealth health = CatalogHealth.ofService("web", web, List.of());
+        Evidence evidence = new Evidence("s1", Coverage.ALL, false, false, health.counts(), 0, 0, 0, 0, List.of());
+        return List.of(Verdict.ofDatacenter(evidence), Verdict.ofService("web", health, evidence));
     }
 
     @Test

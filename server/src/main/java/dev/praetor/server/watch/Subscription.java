@@ -9,6 +9,7 @@ import dev.praetor.state.candidate.ListFollowed;
 import dev.praetor.state.catalog.ListReadableServices;
 import dev.praetor.state.config.HealthWithThresholds;
 import dev.praetor.state.config.PageHealth;
+import dev.praetor.state.gateway.DumpServices;
 import dev.praetor.state.interest.InterestIndex;
 import dev.praetor.state.interest.Query;
 import dev.praetor.state.kv.PageKeys;
@@ -191,6 +192,7 @@ final class Subscription<T> {
 
     private static long bytesOf(Indexed<?> found) {
         Object value = switch (found.value()) {
+            case DumpServices.Dump dump -> dump.instances();
             case InstanceSet set -> set.instances();
             case HealthWithThresholds.Result health -> health.instances();
             case PageHealth.Page page -> page.rows();

@@ -1,11 +1,13 @@
 package dev.praetor.agent.doctor;
 
+import static dev.praetor.base.Lists.orEmpty;
+
 import dev.praetor.base.Lists;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Timers;
 import dev.praetor.model.catalog.CheckServiceNode;
-import dev.praetor.model.catalog.IndexedHealthChecks;
+import dev.praetor.model.catalog.HealthCounts;
 import dev.praetor.model.catalog.IndexedNodesWithGateways;
 import dev.praetor.model.doctor.Finding;
 import dev.praetor.model.error.ErrorCode;
@@ -28,7 +30,6 @@ import dev.praetor.model.request.ServiceDumpRequest;
 import dev.praetor.model.verdict.CatalogHealth;
 import dev.praetor.model.verdict.Evidence;
 import dev.praetor.model.verdict.Evidence.Coverage;
-import dev.praetor.model.verdict.FailingCheck;
 import dev.praetor.model.verdict.Verdict;
 import dev.praetor.model.verdict.VerdictReport;
 import dev.praetor.protocol.Caller;
@@ -82,11 +83,7 @@ final class EvidenceReader {
     Reply<VerdictReport> read(Reply<List<Finding>> doctor, boolean mayBeFiltered)
             throws IOException, InterruptedException {
         isFiltered = mayBeFiltered;
-        Reply<IndexedNodesWithGateways> failing = instances("Checks.Status != \"passing\"");
-        Reply<IndexedHealthChecks> checks = call(
-                HealthMethods.CHECKS_IN_STATE,
-                new ChecksInStateRequest(
-                        datacenter, null, "any", QuerySourceCodec.ZERO, "", stale("Status != \"passing\"")));
+        Reply<Catalog> counted = countCatalog();
         Reply<IndexedHealthExplanation> servers =
                 call(PraetorMethods.EXPLAIN_HEALTH, new ExplainHealthRequest(datacenter, "consul", "", "", stale("")));
         Reply<IndexedReports> reports = call(
@@ -101,32 +98,20 @@ final class EvidenceReader {
         List<Finding> findings = orEmpty(optional(doctor));
         List<String> missing = missingServers(servers);
 
-        IndexedHealthChecks failingChecks = optional(checks);
-        isFiltered |= failingChecks != null && failingChecks.meta().resultsFilteredByAcls();
-
-        // A catalog can be large, and its passing instances matter only if others fail or are hidden.
-        boolean wasFiltered = isFiltered;
-        Reply<IndexedNodesWithGateways> all =
-                failing.then(found -> wasFiltered || !entries(found).isEmpty() ? instances("") : Reply.of(found));
-        Outcome<IndexedNodesWithGateways> outcome = all.awaitOutcome();
-        if (outcome instanceof Outcome.Failure<IndexedNodesWithGateways>(Throwable cause)
+        Outcome<Catalog> outcome = counted.awaitOutcome();
+        if (outcome instanceof Outcome.Failure<Catalog>(Throwable cause)
                 && (findings.isEmpty() || ErrorCode.of(cause).isDenial())) {
             return Reply.failed(cause);
         }
-        IndexedNodesWithGateways dump = optional(outcome);
-        isFiltered |= dump != null && dump.meta().resultsFilteredByAcls();
-        CatalogHealth catalog = dump == null
-                ? CatalogHealth.EMPTY
-                : CatalogHealth.ofInstances(
-                        entries(dump),
-                        FailingCheck.failing(failingChecks == null ? null : failingChecks.healthChecks()));
+        Catalog catalog = optional(outcome);
+        isFiltered |= catalog != null && catalog.isFiltered();
         long rejecting = rejectingServices(reports);
         Verdict verdict = Verdict.ofDatacenter(new Evidence(
                 leader,
-                dump == null ? Coverage.NONE : errors.isEmpty() ? Coverage.ALL : Coverage.SOME,
+                catalog == null ? Coverage.NONE : errors.isEmpty() ? Coverage.ALL : Coverage.SOME,
                 isFiltered,
                 wasDenied,
-                catalog,
+                catalog == null ? CatalogHealth.EMPTY.counts() : catalog.counts(),
                 unhealthy,
                 missing.size(),
                 failingPeerings,
@@ -142,14 +127,30 @@ final class EvidenceReader {
                 errors.stream().distinct().toList()));
     }
 
-    private static List<CheckServiceNode> entries(IndexedNodesWithGateways dump) {
-        return Lists.concat(orEmpty(dump.nodes()), orEmpty(dump.importedNodes()));
+    private record Catalog(HealthCounts counts, boolean isFiltered) {}
+
+    private Reply<Catalog> countCatalog() {
+        var request = new ServiceDumpRequest(
+                datacenter, "", false, false, QuerySourceCodec.ZERO, "", stale(""), ServiceDumpRequest.HEALTH);
+        return call(InternalMethods.SERVICE_DUMP, request)
+                .then(dump -> dump.health() == null
+                        ? countHere(dump)
+                        : Reply.of(new Catalog(dump.health(), dump.meta().resultsFilteredByAcls())));
     }
 
-    private Reply<IndexedNodesWithGateways> instances(String filter) {
-        return call(
-                InternalMethods.SERVICE_DUMP,
-                new ServiceDumpRequest(datacenter, "", false, false, QuerySourceCodec.ZERO, "", stale(filter)));
+    /** Consul's servers and earlier releases send the instances, which lack the nodes that have no service. */
+    private Reply<Catalog> countHere(IndexedNodesWithGateways dump) {
+        var request = new ChecksInStateRequest(
+                datacenter, null, "any", QuerySourceCodec.ZERO, "", stale("Status != \"passing\""));
+        List<CheckServiceNode> instances = Lists.concat(orEmpty(dump.nodes()), orEmpty(dump.importedNodes()));
+        return call(HealthMethods.CHECKS_IN_STATE, request)
+                .then(checks -> Reply.by(
+                        Thread::startVirtualThread,
+                        () -> new Catalog(
+                                CatalogHealth.ofInstances(instances, orEmpty(checks.healthChecks()))
+                                        .counts(),
+                                dump.meta().resultsFilteredByAcls()
+                                        || checks.meta().resultsFilteredByAcls())));
     }
 
     private long unhealthyServers() throws InterruptedException {
@@ -229,9 +230,5 @@ final class EvidenceReader {
                 .allowStale(true)
                 .filter(filter)
                 .build();
-    }
-
-    private static <T> List<T> orEmpty(@Nullable List<T> list) {
-        return list == null ? List.of() : list;
     }
 }

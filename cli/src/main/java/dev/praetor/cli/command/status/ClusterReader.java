@@ -39,7 +39,8 @@ final class ClusterReader {
         missing = listsMissing ? reads.start(new Target("/v1/praetor/explain/health").with("service", "consul")) : null;
     }
 
-    static ClusterReader ofDatacenter(Reads reads, Reads.Pending doctor) {
+    static ClusterReader ofDatacenter(Reads reads) {
+        Reads.Pending doctor = reads.start(new Target(ReportReader.DOCTOR));
         Reads.Pending members = reads.isLocal()
                 ? reads.start(new Target("/v1/agent/members").with("filter", "Tags.role == \"consul\""))
                 : null;

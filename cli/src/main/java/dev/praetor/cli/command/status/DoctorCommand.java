@@ -13,6 +13,7 @@ import dev.praetor.cli.format.FindingReport;
 import dev.praetor.cli.terminal.Terminal;
 import dev.praetor.model.verdict.Verdict;
 import java.io.PrintStream;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * Only the findings decide the exit code, because a failing application must not block a rolling restart.
  */
 public final class DoctorCommand implements Command {
+    /** Longer than the agent waits for silent servers. */
+    private static final Duration VERDICT_TIMEOUT = Duration.ofSeconds(10);
+
     private final FlagSet flags = new FlagSet();
     private final ReportFormat format = new ReportFormat(flags);
     private final ScopedRequests requests = ScopedRequests.forDatacenter(flags);
@@ -36,8 +40,7 @@ public final class DoctorCommand implements Command {
         ConsulClient agent = requests.connect(terminal);
         try (OwnedTimers timers = new SleepingTimers("doctor-timers")) {
             Reads.Pending doctor = Reads.Pending.of(() -> agent.get(requests.inDatacenter(ReportReader.DOCTOR)));
-            Verdict verdict =
-                    readVerdict(new Reads(agent.withTimeout(timers, ReportReader.TIMEOUT), requests, terminal), doctor);
+            Verdict verdict = readVerdict(agent.withTimeout(timers, VERDICT_TIMEOUT));
             Object findings = doctor.get().json();
             if (format.isJson()) {
                 return FindingReport.print(withVerdict(findings, verdict), true, terminal.out());
@@ -51,12 +54,12 @@ public final class DoctorCommand implements Command {
         }
     }
 
-    /** Sends the requests of {@code status} while the checks run. */
-    private static Verdict readVerdict(Reads reads, Reads.Pending doctor) {
+    private Verdict readVerdict(ConsulClient agent) {
         try {
-            return new ReportReader(reads, "", ClusterReader.ofDatacenter(reads, doctor), false)
-                    .read()
-                    .verdict();
+            Map<String, @Nullable Object> report = agent.get(requests.inDatacenter("/v1/praetor/verdict"))
+                    .requireSuccess()
+                    .object();
+            return new Verdict(Verdict.Level.of(Fields.text(report, "Status")), Fields.strings(report, "Summary"));
         } catch (ClientException e) {
             return Verdict.UNREADABLE;
         }

@@ -61,7 +61,7 @@ record Report(
                 coverage == Coverage.ALL && !cluster.isComplete() ? Coverage.SOME : coverage,
                 filtering != AclFiltering.NONE || cluster.isFiltered(),
                 cluster.isHealthHidden(),
-                health,
+                health.counts(),
                 cluster.servers().stream().filter(Server::isUnhealthy).count(),
                 cluster.servers().stream().filter(Server::isMissing).count(),
                 cluster.failingPeerings(),
@@ -70,7 +70,7 @@ record Report(
                         .distinct()
                         .count(),
                 cluster.findings());
-        return service.isEmpty() ? Verdict.ofDatacenter(evidence) : Verdict.ofService(service, evidence);
+        return service.isEmpty() ? Verdict.ofDatacenter(evidence) : Verdict.ofService(service, health, evidence);
     }
 
     /** Returns the selected service, or else all that are not passing. */

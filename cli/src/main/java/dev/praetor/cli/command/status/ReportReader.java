@@ -18,12 +18,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads a {@link Report}: first the current state, then when the worst failures began, then the changes before.
- *
- * @param explains whether to take the last two steps, which do not affect the verdict
- */
-record ReportReader(Reads reads, String service, ClusterReader servers, boolean explains) {
+/** Reads a {@link Report}: first the current state, then when the worst failures began, then the changes before. */
+record ReportReader(Reads reads, String service, ClusterReader servers) {
 
     /** The default time limit for each request. */
     static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -37,10 +33,9 @@ record ReportReader(Reads reads, String service, ClusterReader servers, boolean 
 
     /** @param service empty for the datacenter */
     static ReportReader of(Reads reads, String service) {
-        ClusterReader servers = service.isEmpty()
-                ? ClusterReader.ofDatacenter(reads, reads.start(new Target(DOCTOR)))
-                : ClusterReader.ofService(reads, service);
-        return new ReportReader(reads, service, servers, true);
+        ClusterReader servers =
+                service.isEmpty() ? ClusterReader.ofDatacenter(reads) : ClusterReader.ofService(reads, service);
+        return new ReportReader(reads, service, servers);
     }
 
     /** Throws if the token is rejected or the agent says nothing at all. */
@@ -79,10 +74,10 @@ record ReportReader(Reads reads, String service, ClusterReader servers, boolean 
             }
             health = isOverview ? CatalogJson.ofDatacenter(found, more) : CatalogJson.ofService(service, found, more);
         }
-        List<Failure> failures = explains ? worstFailures(health) : List.of();
+        List<Failure> failures = worstFailures(health);
         Map<FailingCheck, Explanation> explanations = Explanation.read(
                 reads, failures.stream().flatMap(Failure::checks).toList());
-        Changes changes = explains ? changesAround(failures, explanations) : Changes.NONE;
+        Changes changes = changesAround(failures, explanations);
         List<Map<String, @Nullable Object>> rejections = rejections(reports);
         Report.Cluster cluster = servers.finish();
         return new Report(

@@ -130,13 +130,14 @@ final class StatusOutageTest {
         agent.respond("GET /v1/praetor/doctor", "[{\"ID\": \"disk\", \"Level\": \"fail\"}]");
         String summary = "1 doctor check is failing (disk).\n";
         assertThat(agent.run("status", "-timeout=1m", "-datacenter=dc1").out()).startsWith(summary);
-        assertThat(agent.run("doctor", "-datacenter=dc1").out()).contains("\nVerdict: " + summary);
     }
 
     @Test
     void doctorEndsWithTheVerdictButKeepsItsExitCode() {
         agent.respond("GET /v1/praetor/doctor", "[{\"ID\": \"leader\", \"Level\": \"ok\", \"Message\": \"s1 leads\"}]");
-        agent.respond(CHECKS, "[{\"Node\": \"a\", \"CheckID\": \"serfHealth\", \"Status\": \"critical\"}]");
+        agent.respond(
+                "GET /v1/praetor/verdict",
+                "{\"Status\": \"critical\", \"Summary\": [\"1 service is down\", \"1 node is failing\"]}");
         CommandResult result = agent.run("doctor");
         assertThat(result.code()).isZero();
         assertThat(result.error()).isEmpty();
@@ -148,11 +149,10 @@ final class StatusOutageTest {
             The exit code depends only on the checks above, not on the verdict.
             """);
         assertThat(agent.requests())
-                .filteredOn(each -> each.contains("/doctor"))
-                .hasSize(1);
-        assertThat(agent.requests()).noneMatch(each -> each.contains("/history"));
+                .as("the findings and the verdict, but no listing")
+                .hasSize(2);
 
-        agent.respond(SERVICES, 403, "Permission denied");
+        agent.respond("GET /v1/praetor/verdict", 403, "Permission denied");
         CommandResult blind = agent.run("doctor");
         assertThat(blind.code()).isZero();
         assertThat(blind.out()).contains("\nVerdict: The catalog cannot be read.\n");

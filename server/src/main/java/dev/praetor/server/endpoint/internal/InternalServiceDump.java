@@ -7,8 +7,12 @@ import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.CheckServiceNodeSelectors;
 import dev.praetor.model.catalog.IndexedNodesWithGateways;
+import dev.praetor.model.catalog.IndexedNodesWithGatewaysBuilder;
+import dev.praetor.model.catalog.ServiceSummaries;
 import dev.praetor.model.filter.Filter;
+import dev.praetor.model.request.QueryMetaCodec;
 import dev.praetor.model.request.ServiceDumpRequest;
+import dev.praetor.model.verdict.CatalogHealth;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.dispatch.ServiceMethod;
@@ -21,11 +25,10 @@ import dev.praetor.server.watch.Watches;
 import dev.praetor.state.gateway.DumpServices;
 import dev.praetor.state.table.Scope;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Lists all service instances, or those of one kind, with their nodes and checks. Also lists the services of all
- * gateways.
+ * gateways. A summary counts only what the caller may read.
  */
 public record InternalServiceDump(Watches watches)
         implements ServiceMethod<ServiceDumpRequest, IndexedNodesWithGateways> {
@@ -35,26 +38,22 @@ public record InternalServiceDump(Watches watches)
 
     @Override
     public Reply<RpcResponse<IndexedNodesWithGateways>> call(ServiceDumpRequest request, Permissions permissions) {
+        DumpServices query = new DumpServices(
+                Scope.ofPeer(request.peerName()),
+                request.useServiceKind() ? request.serviceKind() : null,
+                !request.nodesOnly() && request.peerName().isEmpty(),
+                request.summary().equals(ServiceDumpRequest.HEALTH));
+        Contents contents =
+                new Contents(Filters.expression(request.options(), CheckServiceNodeSelectors.ALL), request.summary());
         return watches.read(
                 Read.listing(
-                                new DumpServices(
-                                        Scope.ofPeer(request.peerName()),
-                                        request.useServiceKind() ? request.serviceKind() : null,
-                                        !request.nodesOnly()
-                                                && request.peerName().isEmpty()),
-                                new Matching(Filters.expression(request.options(), CheckServiceNodeSelectors.ALL)),
-                                (dump, meta) -> new IndexedNodesWithGateways(
-                                        imported(dump),
-                                        Filters.keep(dump.instances(), instance -> !isImported(instance)),
-                                        dump.gateways().isEmpty() ? null : dump.gateways(),
-                                        meta))
+                                query,
+                                contents,
+                                (found, meta) -> IndexedNodesWithGatewaysBuilder.from(found)
+                                        .meta(meta)
+                                        .build())
                         .withAclFilter(permissions, READABLE),
                 request.options());
-    }
-
-    private static @Nullable List<CheckServiceNode> imported(DumpServices.Dump dump) {
-        List<CheckServiceNode> imported = Filters.keep(dump.instances(), InternalServiceDump::isImported);
-        return imported.isEmpty() ? null : imported;
     }
 
     private static boolean isImported(CheckServiceNode instance) {
@@ -73,20 +72,46 @@ public record InternalServiceDump(Watches watches)
                                 && authorizer.allows(
                                         Resource.SERVICE,
                                         Access.READ,
-                                        link.service().name())));
+                                        link.service().name())),
+                AclFilters.CHECKS.visible().apply(authorizer, all.checks()));
         return visible.instances().size() == all.instances().size()
                         && visible.gateways().size() == all.gateways().size()
+                        && visible.checks().size() == all.checks().size()
                 ? all
                 : visible;
     }
 
-    /** Selects the instances that match the filter expression. */
-    record Matching(Filter<CheckServiceNode> expression) implements ViewRule<DumpServices.Dump, DumpServices.Dump> {
+    /** Selects the instances that match the filter expression, and builds a response without metadata. */
+    record Contents(Filter<CheckServiceNode> expression, String summary)
+            implements ViewRule<DumpServices.Dump, IndexedNodesWithGateways> {
+
         @Override
-        public DumpServices.Dump apply(DumpServices.Dump dump) {
-            return expression.isEmpty()
-                    ? dump
-                    : new DumpServices.Dump(Filters.keep(dump.instances(), expression), dump.gateways());
+        public IndexedNodesWithGateways apply(DumpServices.Dump dump) {
+            List<CheckServiceNode> instances = Filters.keep(dump.instances(), expression);
+            IndexedNodesWithGatewaysBuilder summarized = new IndexedNodesWithGatewaysBuilder();
+            return switch (summary) {
+                case ServiceDumpRequest.HEALTH ->
+                    summarized
+                            .health(CatalogHealth.ofInstances(instances, dump.checks())
+                                    .counts())
+                            .build();
+                case ServiceDumpRequest.SERVICES, ServiceDumpRequest.SERVICES_WITH_INSTANCES ->
+                    summarized
+                            .summaries(ServiceSummaries.of(
+                                    listing(instances, dump),
+                                    summary.equals(ServiceDumpRequest.SERVICES_WITH_INSTANCES)))
+                            .build();
+                default -> listing(instances, dump);
+            };
+        }
+
+        private static IndexedNodesWithGateways listing(List<CheckServiceNode> instances, DumpServices.Dump dump) {
+            List<CheckServiceNode> imported = Filters.keep(instances, InternalServiceDump::isImported);
+            return new IndexedNodesWithGateways(
+                    imported.isEmpty() ? null : imported,
+                    Filters.keep(instances, instance -> !isImported(instance)),
+                    dump.gateways().isEmpty() ? null : dump.gateways(),
+                    QueryMetaCodec.ZERO);
         }
     }
 }

@@ -1,5 +1,7 @@
 package dev.praetor.agent.http.handler.ui;
 
+import dev.praetor.model.catalog.GatewaySummary;
+import dev.praetor.model.catalog.ServiceSummary;
 import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.OmitEmpty;
 import java.util.List;

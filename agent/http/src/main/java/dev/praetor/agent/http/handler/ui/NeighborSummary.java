@@ -1,5 +1,8 @@
 package dev.praetor.agent.http.handler.ui;
 
+import dev.praetor.model.catalog.GatewaySummary;
+import dev.praetor.model.catalog.ServiceSummary;
+import dev.praetor.model.catalog.ServiceSummaryAccumulator;
 import dev.praetor.model.mesh.IntentionDecision;
 import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.OmitEmpty;

@@ -2,6 +2,8 @@ package dev.praetor.agent.http.handler.ui;
 
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.NodeService;
+import dev.praetor.model.catalog.ServiceSummaries;
+import dev.praetor.model.catalog.ServiceSummaryAccumulator;
 import dev.praetor.model.catalog.Upstream;
 import dev.praetor.model.mesh.IntentionDecision;
 import dev.praetor.model.mesh.ServiceTopology;

@@ -1,6 +1,8 @@
 package dev.praetor.agent.http.handler.ui;
 
 import dev.praetor.model.catalog.CheckServiceNode;
+import dev.praetor.model.catalog.ServiceSummaries;
+import dev.praetor.model.catalog.ServiceSummaryAccumulator;
 import dev.praetor.model.mesh.IndexedServiceTopology;
 import dev.praetor.model.mesh.IntentionDecision;
 import dev.praetor.model.mesh.IntentionDecisionCodec;

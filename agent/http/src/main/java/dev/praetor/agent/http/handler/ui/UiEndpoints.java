@@ -13,6 +13,7 @@ import dev.praetor.agent.http.Routes;
 import dev.praetor.base.proxy.ProxySettings;
 import dev.praetor.model.catalog.CatalogSummary;
 import dev.praetor.model.catalog.NodeInfo;
+import dev.praetor.model.catalog.ServiceSummary;
 import dev.praetor.model.intention.Intention;
 import dev.praetor.model.mesh.ManualVirtualIpsRequest;
 import dev.praetor.model.mesh.ManualVirtualIpsResponse;

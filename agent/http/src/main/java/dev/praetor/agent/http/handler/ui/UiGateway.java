@@ -12,6 +12,8 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.GatewayService;
 import dev.praetor.model.catalog.ServiceInfo;
+import dev.praetor.model.catalog.ServiceSummaries;
+import dev.praetor.model.catalog.ServiceSummaryAccumulator;
 import dev.praetor.model.intention.IntentionCodec;
 import dev.praetor.model.intention.IntentionMatchEntry;
 import dev.praetor.model.intention.IntentionQueryMatch;

@@ -1,4 +1,4 @@
-package dev.praetor.agent.http.handler.ui;
+package dev.praetor.model.catalog;
 
 import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.OmitEmpty;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param instances an extension, present only on request; see {@link InstanceSummary#addTo}
  */
 @GoStruct("ServiceListingSummary")
-record ServiceSummary(
+public record ServiceSummary(
         @OmitEmpty String kind,
         String name,
         String datacenter,

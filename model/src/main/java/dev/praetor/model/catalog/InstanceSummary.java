@@ -1,8 +1,5 @@
-package dev.praetor.agent.http.handler.ui;
+package dev.praetor.model.catalog;
 
-import dev.praetor.model.catalog.CheckServiceNode;
-import dev.praetor.model.catalog.Node;
-import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Key;
 import dev.praetor.model.wire.OmitEmpty;
@@ -22,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param destinationId for a sidecar proxy, the ID of the instance behind it
  */
 @GoStruct("InstanceSummary")
-record InstanceSummary(
+public record InstanceSummary(
         String node,
         @Key("ID") String id,
         @OmitEmpty @Nullable List<CheckSummary> failing,

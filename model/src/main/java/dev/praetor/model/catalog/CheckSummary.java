@@ -1,8 +1,5 @@
-package dev.praetor.agent.http.handler.ui;
+package dev.praetor.model.catalog;
 
-import dev.praetor.model.catalog.CheckServiceNode;
-import dev.praetor.model.catalog.HealthCheck;
-import dev.praetor.model.catalog.OtherRole;
 import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Key;
 import dev.praetor.model.wire.OmitEmpty;
@@ -15,7 +12,7 @@ import java.util.Objects;
  * @param otherRole whether the output reports a working database in its {@linkplain OtherRole other role}
  */
 @GoStruct("CheckSummary")
-record CheckSummary(
+public record CheckSummary(
         @Key("CheckID") String checkId,
         String status,
         @OmitEmpty boolean otherRole) {

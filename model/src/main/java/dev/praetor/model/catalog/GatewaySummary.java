@@ -1,4 +1,4 @@
-package dev.praetor.agent.http.handler.ui;
+package dev.praetor.model.catalog;
 
 import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.OmitEmpty;
@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The number of a gateway's services, or the addresses at which a gateway exposes a service. */
 @GoStruct("GatewayConfig")
-record GatewaySummary(
+public record GatewaySummary(
         @OmitEmpty int associatedServiceCount,
         @OmitEmpty @Nullable List<String> addresses) {
 
-    static final GatewaySummary NONE = new GatewaySummary(0, null);
+    public static final GatewaySummary NONE = new GatewaySummary(0, null);
 }

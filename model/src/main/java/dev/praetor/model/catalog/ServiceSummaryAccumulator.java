@@ -1,8 +1,5 @@
-package dev.praetor.agent.http.handler.ui;
+package dev.praetor.model.catalog;
 
-import dev.praetor.model.catalog.HealthCheck;
-import dev.praetor.model.catalog.Node;
-import dev.praetor.model.catalog.NodeService;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -13,9 +10,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Accumulates the summary of one service from its instances. Not thread-safe. */
-final class ServiceSummaryAccumulator {
+public final class ServiceSummaryAccumulator {
 
-    static final String PROXY = "connect-proxy";
+    public static final String PROXY = "connect-proxy";
 
     private static final String SOURCE = "external-source";
     private static final String TRANSPARENT = "transparent";
@@ -55,7 +52,7 @@ final class ServiceSummaryAccumulator {
     }
 
     /** Returns the summary of a service that exists only in config entries. */
-    static ServiceSummaryAccumulator withoutInstances(String datacenter) {
+    public static ServiceSummaryAccumulator withoutInstances(String datacenter) {
         ServiceSummaryAccumulator sum = new ServiceSummaryAccumulator();
         sum.datacenter = datacenter;
         return sum;
@@ -91,29 +88,29 @@ final class ServiceSummaryAccumulator {
     }
 
     /** The kind of the last instance; empty for an ordinary service. */
-    String kind() {
+    public String kind() {
         return kind;
     }
 
-    boolean hasInstances() {
+    public boolean hasInstances() {
         return instances > 0;
     }
 
-    boolean hasProxy() {
+    public boolean hasProxy() {
         return proxies > 0;
     }
 
     /** Whether the service has proxies and all of them are transparent. */
-    boolean isTransparent() {
+    public boolean isTransparent() {
         return proxies > 0 && proxies == transparentProxies;
     }
 
     /** Whether an instance can reach services that are not among its upstreams. */
-    boolean reachesAll() {
+    public boolean reachesAll() {
         return isNative || transparentProxies > 0;
     }
 
-    ServiceSummary summary(String name) {
+    public ServiceSummary summary(String name) {
         return new ServiceSummary(
                 kind,
                 name,
