@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -112,7 +113,10 @@ public final class HeapSize {
             }
             return growth;
         }
-        if (before instanceof List<?> old && after instanceof List<?> current && old.size() == current.size()) {
+        if (before instanceof List<?> old && after instanceof List<?> current) {
+            if (old.size() != current.size()) {
+                return growthOfResized(old, current);
+            }
             Iterator<?> replacements = current.iterator();
             for (Object item : old) {
                 growth += growth(item, replacements.next());
@@ -120,6 +124,27 @@ public final class HeapSize {
             return growth;
         }
         return of(after) - of(before);
+    }
+
+    /** Skips the items that are equal at the start and at the end, which leaves only an insertion or a removal. */
+    private static long growthOfResized(List<?> before, List<?> after) {
+        int common = Math.min(before.size(), after.size());
+        int start = equalItems(before, after, common);
+        int end = equalItems(before.reversed(), after.reversed(), common - start);
+        return array((long) REFERENCE * after.size())
+                - array((long) REFERENCE * before.size())
+                + ofAll(after.subList(start, after.size() - end))
+                - ofAll(before.subList(start, before.size() - end));
+    }
+
+    private static int equalItems(List<?> left, List<?> right, int limit) {
+        Iterator<?> lefts = left.iterator();
+        Iterator<?> rights = right.iterator();
+        int count = 0;
+        while (count < limit && Objects.equals(lefts.next(), rights.next())) {
+            count++;
+        }
+        return count;
     }
 
     private static long ofMap(Map<?, ?> map) {

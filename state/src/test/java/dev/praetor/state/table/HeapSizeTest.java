@@ -44,6 +44,21 @@ class HeapSizeTest {
     }
 
     @Test
+    void growthOfAListIsExactForAnyInsertionOrRemoval() {
+        List<List<String>> lists = List.of(
+                List.of(),
+                List.of("a"),
+                List.of("a", "a"),
+                List.of("a", "b".repeat(20), "a"),
+                List.of("c".repeat(90), "a"));
+        for (List<String> before : lists) {
+            for (List<String> after : lists) {
+                assertThat(HeapSize.growth(before, after)).isEqualTo(HeapSize.of(after) - HeapSize.of(before));
+            }
+        }
+    }
+
+    @Test
     void countsTwoBytesPerCharacterOutsideLatin1() {
         assertThat(HeapSize.of("x".repeat(1_000))).isEqualTo(1_040);
         assertThat(HeapSize.of("x".repeat(999) + "€")).isEqualTo(2_040);

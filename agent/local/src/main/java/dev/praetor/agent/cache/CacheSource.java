@@ -12,7 +12,9 @@ import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.MonotonicReads;
 import dev.praetor.protocol.Router;
 import dev.praetor.protocol.RpcResponse;
+import dev.praetor.state.table.HeapSize;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Fetches the responses for one cache entry, using a fixed request and token. Thread-safe.
@@ -72,12 +74,24 @@ record CacheSource<Q, R>(Router router, Pacer pacer, CacheRequest<Q, R> request,
                 request.request().apply(options), request.method().requestCodec());
     }
 
-    /** Returns the estimated memory of a response in bytes. A view's instances are compact, and it pays for the encodings. */
+    /** Returns the estimated memory of a response in bytes. A view pays for the encodings of its responses. */
     long sizeOf(RpcResponse<R> response) {
-        boolean ofView = response.value() instanceof CatalogResponse found
-                && found.meta().backend() == QueryMeta.STREAMING;
-        return (ofView ? 1L : COPIES)
-                * MsgpackWriter.sizeOf(response.value(), request.method().replyCodec());
+        return isFromView(response)
+                ? HeapSize.of(response.value())
+                : COPIES
+                        * MsgpackWriter.sizeOf(
+                                response.value(), request.method().replyCodec());
+    }
+
+    /** Like {@link #sizeOf(RpcResponse)}, but measures only what differs between two responses of a view. */
+    long sizeOf(RpcResponse<R> response, @Nullable RpcResponse<R> previous, long previousSize) {
+        return previous != null && isFromView(previous) && isFromView(response)
+                ? previousSize + HeapSize.growth(previous.value(), response.value())
+                : sizeOf(response);
+    }
+
+    private static boolean isFromView(RpcResponse<?> response) {
+        return response.value() instanceof CatalogResponse found && found.meta().backend() == QueryMeta.STREAMING;
     }
 
     long indexOf(RpcResponse<R> response) {

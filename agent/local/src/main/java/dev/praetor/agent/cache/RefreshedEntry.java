@@ -40,6 +40,10 @@ final class RefreshedEntry<Q, R> implements Entry<R> {
     @GuardedBy("this")
     private @Nullable Long firstFailureNanos;
 
+    /** The estimated memory of the latest response. */
+    @GuardedBy("this")
+    private long bytes;
+
     /** {@code null} before the first reader and after the entry is closed. */
     @GuardedBy("this")
     private @Nullable Refresh refresh;
@@ -159,6 +163,13 @@ final class RefreshedEntry<Q, R> implements Entry<R> {
     }
 
     private void responded(Refresh from, RpcResponse<R> response) {
+        RpcResponse<R> previous;
+        long previousBytes;
+        synchronized (this) {
+            previous = latest;
+            previousBytes = bytes;
+        }
+        long size = source.sizeOf(response, previous, previousBytes);
         List<Waiter<R>> served = new ArrayList<>();
         synchronized (this) {
             if (!from.equals(refresh)) {
@@ -167,6 +178,7 @@ final class RefreshedEntry<Q, R> implements Entry<R> {
             // The leader has confirmed a lower index, so the readers' indexes are from a lost history.
             boolean wentBack = Long.compareUnsigned(source.indexOf(response), index) < 0;
             latest = response;
+            bytes = size;
             index = source.indexOf(response);
             firstFailureNanos = null;
             for (Waiter<R> waiter : waiters) {
@@ -178,7 +190,7 @@ final class RefreshedEntry<Q, R> implements Entry<R> {
             waiters.removeAll(served);
         }
         served.forEach(waiter -> waiter.reply.succeed(Cached.missed(response)));
-        owner.resized(source.sizeOf(response));
+        owner.resized(size);
     }
 
     private void failed(Refresh from, Throwable cause) {

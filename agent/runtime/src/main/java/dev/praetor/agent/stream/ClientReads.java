@@ -92,7 +92,7 @@ public final class ClientReads implements AutoCloseable {
                 if (!key.isLocal()) {
                     return;
                 }
-                seen.note(key, state.index(), state.instances());
+                seen.note(key, state.index(), state.updated());
                 if (copies != null) {
                     copies.streamed(key, state);
                 }

@@ -300,7 +300,11 @@ final class HealthView {
                 }
                 release(other -> !equals(other));
                 InstanceSet instances = new InstanceSet(materialized.instances(), materialized.threshold());
-                return new KnownInstances(materialized.index(), instances, context.memory());
+                return new KnownInstances(
+                        materialized.index(),
+                        instances,
+                        hasSnapshot ? materialized.updated() : instances.instances(),
+                        context.memory());
             }
         }
 

@@ -80,7 +80,7 @@ final class IndexedCopy {
      */
     record Sent(long seen, long writes, boolean onLeader) {}
 
-    private record Lookup(DnsRead<?, ?> read, long bytes, long usedAt) {}
+    private record Lookup(DnsRead<?, ?> read, long bytes, long usedAt, RefreshBudget budget) {}
 
     private record Streamed(InstanceSet instances, long bytes, long receivedAt) {}
 
@@ -130,12 +130,25 @@ final class IndexedCopy {
     void noteLookup(DnsRead<?, ?> read, long now) {
         Object identity = read.identity();
         Lookup known = lookups.get(identity);
+        RefreshBudget budget = known == null ? new RefreshBudget() : known.budget();
+        budget.lookedUp();
         lookups.putLast(
                 identity,
-                new Lookup(read, known == null ? ENTRY_BYTES + HeapSize.of(read.request()) : known.bytes(), now));
+                new Lookup(
+                        read, known == null ? ENTRY_BYTES + HeapSize.of(read.request()) : known.bytes(), now, budget));
         if (lookups.size() > MAX_LOOKUPS) {
             results.remove(lookups.pollFirstEntry().getKey());
             summary = null;
+        }
+    }
+
+    /** Charges the result of a background read, which {@link #accept} has seen, to the budget of its lookup. */
+    void noteRefresh(DnsRead<?, ?> read, long now) {
+        Object identity = read.identity();
+        Lookup lookup = lookups.get(identity);
+        Result result = results.get(identity);
+        if (lookup != null && result != null) {
+            lookup.budget().refreshed(result.bytes(), now);
         }
     }
 
@@ -325,11 +338,12 @@ final class IndexedCopy {
         return List.copyOf(names);
     }
 
-    /** Returns the lookups that have no current result. */
-    List<DnsRead<?, ?>> missing(SeenIndexes seen) {
+    /** Returns the lookups that have no current result, and the budget for a refresh. */
+    List<DnsRead<?, ?>> missing(SeenIndexes seen, long now) {
         boolean outdated = isOutdated(seen);
         return lookups.entrySet().stream()
                 .filter(entry -> outdated || (streamed == null && !results.containsKey(entry.getKey())))
+                .filter(entry -> entry.getValue().budget().allowsRefresh(now))
                 .<DnsRead<?, ?>>map(entry -> entry.getValue().read())
                 .toList();
     }

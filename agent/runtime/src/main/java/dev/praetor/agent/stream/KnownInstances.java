@@ -36,6 +36,7 @@ final class KnownInstances {
 
     private final @Unsigned long index;
     private final InstanceSet instances;
+    private final List<CheckServiceNode> updated;
     private final HeapPool memory;
     private final Map<Matching, RpcResponse<IndexedCheckServiceNodes>> responses = new ConcurrentHashMap<>();
 
@@ -45,7 +46,8 @@ final class KnownInstances {
     @GuardedBy("this")
     private boolean released;
 
-    KnownInstances(@Unsigned long index, InstanceSet instances, HeapPool memory) {
+    KnownInstances(@Unsigned long index, InstanceSet instances, List<CheckServiceNode> updated, HeapPool memory) {
+        this.updated = updated;
         this.index = index;
         this.instances = instances;
         this.memory = memory;
@@ -62,6 +64,11 @@ final class KnownInstances {
 
     List<CheckServiceNode> instances() {
         return instances.instances();
+    }
+
+    /** Returns the instances that the previous state of the stream lacked, or had in another version. */
+    List<CheckServiceNode> updated() {
+        return updated;
     }
 
     /** Returns whether this state is newer than a reader's index. Always true for index 0. */

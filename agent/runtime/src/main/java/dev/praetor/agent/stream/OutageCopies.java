@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One {@link IndexedCopy} for each service or other name that DNS resolved in the past hour. An outdated copy is never
- * returned, and is read again in the background so that it is ready for an outage. Thread-safe. This object's lock
- * guards the copies, and is not held during calls.
+ * returned, and is read again in the background, within a {@link RefreshBudget}, so that it is ready for an outage.
+ * Thread-safe. This object's lock guards the copies, and is not held during calls.
  */
 final class OutageCopies implements Calls.Observer, AutoCloseable {
 
@@ -83,7 +83,7 @@ final class OutageCopies implements Calls.Observer, AutoCloseable {
         seen.onService(this::doubtNewer);
         repeat(Duration.ofSeconds(Math.clamp(tokenTtl.toSeconds() / 3, 1, 60)), () -> {
             tokens.checkAll();
-            // This retries the refreshes that failed.
+            // This retries the refreshes that failed or exceeded their budget.
             scheduleRefresh();
         });
         repeat(SWEEP_INTERVAL, this::sweep);
@@ -180,7 +180,7 @@ final class OutageCopies implements Calls.Observer, AutoCloseable {
             copy.noteWrite(writes.get());
         }
         store(copy);
-        if (changed && !copy.missing(seen).isEmpty()) {
+        if (changed && !missing(copy).isEmpty()) {
             scheduleRefresh();
         }
     }
@@ -274,7 +274,7 @@ final class OutageCopies implements Calls.Observer, AutoCloseable {
     }
 
     private synchronized List<DnsRead<?, ?>> missing(IndexedCopy copy) {
-        return copy.missing(seen);
+        return copy.missing(seen, agent.clock().nanoTime());
     }
 
     /** Repeats reads one after another, and stops with false if the copy is dropped. */
@@ -297,7 +297,9 @@ final class OutageCopies implements Calls.Observer, AutoCloseable {
         if (!copy.equals(copies.get(copy.key()))) {
             return false;
         }
-        copy.accept(read, value, sent, agent.clock().nanoTime());
+        long now = agent.clock().nanoTime();
+        copy.accept(read, value, sent, now);
+        copy.noteRefresh(read, now);
         store(copy);
         return true;
     }

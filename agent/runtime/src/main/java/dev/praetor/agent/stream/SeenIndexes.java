@@ -175,7 +175,7 @@ final class SeenIndexes implements Calls.Observer {
         }
     }
 
-    /** Notes the current instances of a service. */
+    /** Notes the index of a service, with all of its instances or those that an event has updated. */
     void note(ViewKey key, long index, List<CheckServiceNode> instances) {
         synchronized (this) {
             raise(key, index);

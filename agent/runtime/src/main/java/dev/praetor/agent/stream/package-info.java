@@ -108,6 +108,9 @@
  * rule for views would be too strict here: any unrelated change just before an outage would disable all of DNS. The price
  * is that a copy misses a removal that the agent saw only as a row missing from a list.
  *
+ * <p>A refresh costs as much as the whole result, however small the change, so {@code RefreshBudget} paces those of large
+ * results. If an outage begins during such a pause, the name gets SERVFAIL, as every name does in Consul.
+ *
  * <p>{@code DnsFallback} uses a copy only while {@code ServerOutage} finds that no server responds, so a reachable server
  * always decides what a token may see. A timeout on the read itself would break that, because a read is also slow if one
  * server is frozen or another datacenter is far away.

@@ -24,6 +24,7 @@ import dev.praetor.model.catalog.IndexedHealthChecks;
 import dev.praetor.model.catalog.IndexedNodeServices;
 import dev.praetor.model.catalog.InstanceSet;
 import dev.praetor.model.catalog.NodeBuilder;
+import dev.praetor.model.catalog.NodeServiceBuilder;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.follow.FollowRequest;
 import dev.praetor.model.follow.FollowRequestBuilder;
@@ -68,6 +69,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -107,6 +109,7 @@ final class DnsFallbackTest {
     private Router http;
     private long index = 1;
     private int outageChecks;
+    private int reads;
 
     /** The address that stale reads return, if the follower lags. */
     private @Nullable String addressOnFollower;
@@ -116,6 +119,10 @@ final class DnsFallbackTest {
 
     @BeforeEach
     void start() {
+        start(50_000);
+    }
+
+    private void start(long maxBytes) {
         ClientReads.Context agent = new ClientReads.Context(
                 "dc1",
                 _ -> authorizer == null ? Reply.failed(unknownToken()) : Reply.of(new Permissions(authorizer, "id")),
@@ -126,7 +133,7 @@ final class DnsFallbackTest {
         outage = new ServerOutage(this::anyResponds, clock, timers, agent.random());
         seen = new SeenIndexes("dc1", clock);
         Calls calls = new Calls(this::callServer, () -> RateLimit.UNLIMITED, agent.metrics(), clock);
-        copies = new OutageCopies(agent, calls, seen, Duration.ofSeconds(30), 50_000, outage::isOngoing);
+        copies = new OutageCopies(agent, calls, seen, Duration.ofSeconds(30), maxBytes, outage::isOngoing);
         List.of(seen, outage, copies).forEach(calls::observe);
         http = calls;
         dns = new DnsFallback(http, copies, outage, agent, () -> false);
@@ -153,6 +160,7 @@ final class DnsFallbackTest {
             return readToken();
         }
         PendingReply<RpcResponse<R>> reply = new PendingReply<>();
+        reads += request instanceof PreparedQueryExecuteRequest ? 1 : 0;
         boolean lags = addressOnFollower != null && method.routing().acceptsStale(request);
         List<CheckServiceNode> instances = instancesAt(lags ? addressOnFollower : address);
         Object usual = switch (request) {
@@ -390,6 +398,82 @@ final class DnsFallbackTest {
                 found -> found.nodes().getFirst().node().address());
     }
 
+    private static List<CheckServiceNode> instances(int count) {
+        return IntStream.range(0, count)
+                .mapToObj(number -> new CheckServiceNode(
+                        new NodeBuilder().node("n" + number).address("10.0.0.1").build(),
+                        new NodeServiceBuilder()
+                                .id("web" + number)
+                                .service("web")
+                                .build(),
+                        List.of(new HealthCheckBuilder()
+                                .checkId("up")
+                                .status("passing")
+                                .build())))
+                .toList();
+    }
+
+    private void lookUpQueryOf(int size) {
+        copies.close();
+        start(100_000_000);
+        responses.put(
+                QueryMethods.EXECUTE,
+                new PreparedQueryExecuteResponseBuilder()
+                        .service("web")
+                        .datacenter("dc1")
+                        .nodes(instances(size))
+                        .meta(META)
+                        .build());
+        resolveQuery(0);
+        reads = 0;
+    }
+
+    /** Changes the service once a second. */
+    private void changeFor(int seconds) {
+        for (int second = 0; second < seconds; second++) {
+            seen.note(new ViewKey("web", false, "other"), ++index, List.of());
+            timers.advance(Duration.ofSeconds(1));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1000, 10_000})
+    void refreshesReadTheSameNumberOfInstancesWhateverTheSizeOfTheResult(int size) {
+        lookUpQueryOf(size);
+        changeFor(3);
+        assertThat(reads).as("the refreshes that one lookup allows").isEqualTo(3);
+
+        changeFor(600);
+        assertThat((reads - 3) * size).isBetween(50_000, 150_000);
+    }
+
+    @Test
+    void aSmallResultIsRefreshedAfterEveryChange() {
+        lookUpQueryOf(20);
+        changeFor(600);
+        assertThat(reads).isEqualTo(600);
+    }
+
+    @Test
+    void aRefreshThatExceededItsBudgetIsOnlyDelayed() {
+        lookUpQueryOf(1000);
+        changeFor(4);
+        assertThat(reads).isEqualTo(3);
+        timers.advance(Duration.ofSeconds(30));
+        setAll(Health.KILLED);
+
+        assertThat(resolveQuery(2300)).isEqualTo("10.0.0.1");
+    }
+
+    @Test
+    void aCopyIsNotServedWhileItsRefreshIsDelayed() {
+        lookUpQueryOf(1000);
+        changeFor(4);
+        setAll(Health.KILLED);
+
+        assertThat(resolveQuery(2300)).contains("has changed since");
+    }
+
     private void createCopyWithoutInstances() {
         responses.put(HealthMethods.SERVICE_NODES, new IndexedCheckServiceNodes(List.of(), meta()));
         ServiceSpecificRequest tagged = new ServiceSpecificRequestBuilder()
@@ -425,7 +509,8 @@ final class DnsFallbackTest {
             InstanceSet instances = new InstanceSet(instancesAt(address), 0);
             copies.streamed(
                     new ViewKey("web", false, TOKEN),
-                    new KnownInstances(index, instances, HeapPool.of(HeapShare.FOLLOWED_SERVICES, 0)));
+                    new KnownInstances(
+                            index, instances, instances.instances(), HeapPool.of(HeapShare.FOLLOWED_SERVICES, 0)));
         }
         learnOfChange(source);
         setAll(Health.KILLED);
@@ -468,7 +553,10 @@ final class DnsFallbackTest {
         resolve("web", 0);
         address = "10.0.0.2";
         KnownInstances state = new KnownInstances(
-                2, new InstanceSet(instancesAt(address), 0), HeapPool.of(HeapShare.FOLLOWED_SERVICES, 0));
+                2,
+                new InstanceSet(instancesAt(address), 0),
+                instancesAt(address),
+                HeapPool.of(HeapShare.FOLLOWED_SERVICES, 0));
         copies.streamed(new ViewKey("Web", false, TOKEN), state);
         setAll(Health.KILLED);
 

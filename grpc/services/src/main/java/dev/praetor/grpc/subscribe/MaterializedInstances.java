@@ -8,6 +8,7 @@ import dev.praetor.grpc.subscribe.SubscribeProto.RawRequest;
 import dev.praetor.grpc.subscribe.SubscribeProto.ServiceHealthUpdate;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.wire.Unsigned;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -43,6 +44,7 @@ public final class MaterializedInstances {
     private static final int MAX_MARKER_BYTES = 32;
 
     private final TreeMap<CheckServiceNode, CheckServiceNode> instances = new TreeMap<>(IDENTITY);
+    private final List<CheckServiceNode> updated = new ArrayList<>();
     private final Store store;
     private @Unsigned long index;
     private boolean complete;
@@ -98,6 +100,7 @@ public final class MaterializedInstances {
      */
     public boolean apply(byte[] event) {
         Event decoded = SubscribeProto.EVENT.decode(event);
+        updated.clear();
         apply(decoded);
         threshold = decoded.protectThreshold();
         EventBatch batch = decoded.eventBatch();
@@ -142,6 +145,7 @@ public final class MaterializedInstances {
         if (!removed) {
             CheckServiceNode kept = store.retain(instance);
             instances.put(kept, kept);
+            updated.add(kept);
         }
         if (previous != null) {
             store.release(previous);
@@ -152,6 +156,7 @@ public final class MaterializedInstances {
     public void clear() {
         instances.values().forEach(store::release);
         instances.clear();
+        updated.clear();
         complete = false;
     }
 
@@ -163,6 +168,11 @@ public final class MaterializedInstances {
     /** Returns the index of the current state. */
     public @Unsigned long index() {
         return index;
+    }
+
+    /** Returns the instances that the last event added or changed. */
+    public List<CheckServiceNode> updated() {
+        return List.copyOf(updated);
     }
 
     /** Returns the current instances, sorted by node and service ID. */

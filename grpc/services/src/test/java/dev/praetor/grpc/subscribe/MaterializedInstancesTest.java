@@ -116,6 +116,17 @@ final class MaterializedInstancesTest {
     }
 
     @Test
+    void reportsOnlyTheInstancesOfTheLastEvent() {
+        MaterializedInstances view = new MaterializedInstances();
+        for (int number = 0; number < 10; number++) {
+            CheckServiceNode added = new CheckServiceNode(
+                    new NodeBuilder().node("n" + number).build(), fullInstance().service(), null);
+            view.apply(first(EventWriter.changes(8 + number, List.of(new Change(added, false)), 0)));
+            assertThat(view.updated()).containsExactly(view.instances().get(number));
+        }
+    }
+
+    @Test
     void publishesChangesAfterEndOfSnapshot() {
         CheckServiceNode instance = fullInstance();
         MaterializedInstances view = new MaterializedInstances();
