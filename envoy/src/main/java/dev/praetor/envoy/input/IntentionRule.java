@@ -31,4 +31,9 @@ public record IntentionRule(
                 intention.jwt(),
                 intention.precedence());
     }
+
+    /** Returns the same rule for a peer's source of that name. */
+    public IntentionRule forPeer(String peer) {
+        return new IntentionRule(source, peer, destination, action, permissions, jwt, precedence);
+    }
 }

@@ -1,5 +1,6 @@
 package dev.praetor.envoy.rbac;
 
+import dev.praetor.base.Lists;
 import dev.praetor.envoy.common.ListenerOptions;
 import dev.praetor.envoy.input.Input;
 import dev.praetor.envoy.input.IntentionRule;
@@ -8,6 +9,7 @@ import dev.praetor.envoy.input.TrustedPeers;
 import dev.praetor.envoy.resource.Reader;
 import dev.praetor.envoy.type.Message;
 import dev.praetor.model.config.intention.IntentionPermission;
+import dev.praetor.model.intention.Intention;
 import dev.praetor.model.intention.Intentions;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -50,12 +52,16 @@ public final class Authorization {
      * @param intentions highest precedence first
      */
     Authorization(List<IntentionRule> intentions, boolean defaultAllow, Principals principals, JwtProviders providers) {
-        this.rules = reachable(intentions, principals);
+        Optional<IntentionRule> forPeers = defaultAllow ? wildcardRestriction(intentions) : Optional.empty();
+        List<IntentionRule> inherited = forPeers.stream()
+                .flatMap(rule -> principals.peers().stream().map(rule::forPeer))
+                .toList();
+        this.rules = reachable(Lists.concat(intentions, inherited), principals);
         this.defaultAllow = defaultAllow;
         this.principals = principals;
         this.providers = providers;
-        this.restrictsPeers =
-                intentions.stream().anyMatch(rule -> !rule.sourcePeer().isEmpty() && restricts(rule));
+        this.restrictsPeers = forPeers.isPresent()
+                || intentions.stream().anyMatch(rule -> !rule.sourcePeer().isEmpty() && restricts(rule));
         for (IntentionRule rule : rules) {
             tokens.computeIfAbsent(rule.destination(), _ -> providers.condition(rule.jwt(), Logic.PRINCIPALS));
         }
@@ -70,6 +76,21 @@ public final class Authorization {
                 reader.get(new Input.DefaultAllow()),
                 new Principals(reader.get(new TrustDomain()), TrustedPeers.of(reader, service)),
                 usesJwt ? JwtProviders.read(reader) : new JwtProviders(Map.of()));
+    }
+
+    /**
+     * Returns the local wildcard that replaces default allow for peers. An allow does not extend to peers, so it hides
+     * no deny from them, whatever its precedence.
+     */
+    private static Optional<IntentionRule> wildcardRestriction(List<IntentionRule> intentions) {
+        List<IntentionRule> wildcards = intentions.stream()
+                .filter(rule ->
+                        rule.sourcePeer().isEmpty() && rule.source().equals(Principals.WILDCARD) && restricts(rule))
+                .toList();
+        return wildcards.stream()
+                .filter(rule -> rule.action().equals(Intention.DENY))
+                .findFirst()
+                .or(() -> wildcards.stream().findFirst());
     }
 
     /** Drops the intentions that an earlier one hides, and those for peers whose certificates are not trusted. */

@@ -66,6 +66,10 @@ final class Principals {
                 .with("header.string_match", regex(FORWARDED_PREFIX + idPattern + "(?:(?:,|;DNS=).*)?$"));
     }
 
+    Set<String> peers() {
+        return new TreeSet<>(peerDomains.keySet());
+    }
+
     boolean hasPeers() {
         return !peerDomains.isEmpty();
     }

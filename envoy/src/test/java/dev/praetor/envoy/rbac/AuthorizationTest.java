@@ -18,6 +18,7 @@ import dev.praetor.model.config.intention.IntentionPermission;
 import dev.praetor.model.config.intention.JWTProviderConfigEntry;
 import dev.praetor.model.connect.SpiffeId;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -81,7 +82,13 @@ class AuthorizationTest {
                 Optional<IntentionRule> rule = rules.stream()
                         .filter(r -> r.sourcePeer().equals(request.origin() == Origin.LOCAL ? "" : "peer")
                                 && List.of("*", request.client()).contains(r.source()))
-                        .findFirst();
+                        .findFirst()
+                        .or(() -> rules.stream()
+                                .filter(r -> defaultAllow
+                                        && r.sourcePeer().isEmpty()
+                                        && r.source().equals("*"))
+                                .filter(r -> !r.action().equals("allow") || r.jwt() != null)
+                                .min(Comparator.comparing(r -> !r.action().equals("deny"))));
                 boolean expected =
                         rule.map(r -> allows(r, request, defaultAllow)).orElse(defaultAllow);
                 // Over HTTP, an intention admits a peer's client only through a gateway, but denies it on any path.
@@ -255,6 +262,20 @@ class AuthorizationTest {
     }
 
     @Test
+    void wildcardDenyCoversAPeerWhoseTrustBundleHasNotArrived() {
+        List<IntentionRule> rules = List.of(
+                new IntentionRule("*", "", "db", "allow", List.of(), null, 8),
+                new IntentionRule("*", "", "*", "deny", List.of(), null, 5));
+        Message http = rules(new Authorization(rules, true, new Principals(DOMAIN, List.of()), PROVIDERS)
+                .httpFilters()
+                .getLast());
+
+        assertThat(List.of(Origin.LOCAL, Origin.GATEWAY))
+                .filteredOn(origin -> decide(http, new Request(origin, "web", "/", Map.of(), Map.of())))
+                .containsExactly(Origin.LOCAL);
+    }
+
+    @Test
     void defaultAllowAdmitsOtherNamespacesUnlessTheirPeerIsRestricted() {
         Request direct = new Request(Origin.NAMESPACE, "web", "/", Map.of(), Map.of());
         Request forwarded = new Request(
@@ -267,7 +288,7 @@ class AuthorizationTest {
                             decide(rules(authorization.networkFilter()), direct),
                             decide(http, direct),
                             decide(http, forwarded)))
-                    .containsOnly(!peer.equals("peer"));
+                    .containsOnly(peer.equals("untrusted"));
         }
     }
 

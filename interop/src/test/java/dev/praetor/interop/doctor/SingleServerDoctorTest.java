@@ -466,6 +466,27 @@ final class SingleServerDoctorTest {
     }
 
     @Test
+    @Cures(Problem.EXPORT_DENIED)
+    void exportThatAWildcardDenies() throws Exception {
+        try (Node dev = new Node(directory, "dev", "127.0.0.1").dev()) {
+            Doctor doctor = dev.start().doctor();
+            Path entry = directory.resolve("entry.hcl");
+            Files.writeString(entry, "Kind = \"service-resolver\", Name = \"db\"");
+            doctor.prepare("config", "write", entry.toString());
+            doctor.prepare("services", "export", "-name=db", "-consumer-peers=west");
+            doctor.prepare("services", "export", "-name=not-in-the-mesh", "-consumer-peers=west");
+            doctor.prepare("intention", "create", "-deny", "*", "*");
+
+            Fix fix = doctor.finds(Problem.EXPORT_DENIED, "praetor config write");
+            assertThat(fix.message()).endsWith("1 in all: db to west");
+            fix.runWith(Files.writeString(entry, """
+                Kind = "service-intentions", Name = "db", Sources = [{ Name = "web", Peer = "west", Action = "allow" }]
+                """));
+            fix.clears();
+        }
+    }
+
+    @Test
     @Cures({Problem.POLICY_RESTRICTION_IGNORED, Problem.DENIES_AS_SERVERS_DO})
     void accessThatEarlierReleasesGrantedByMistake() throws Exception {
         String acl = "acl { %s tokens { initial_management = \"root\", agent = \"root\" } }";

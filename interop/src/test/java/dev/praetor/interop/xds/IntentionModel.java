@@ -98,12 +98,32 @@ record IntentionModel(Map<String, Entry> entries, boolean defaultAllow, boolean 
                     if (source.name().equals(name) && source.peer() == (caller.origin() == Origin.PEER)) {
                         return http && caller.origin() != Origin.AGENT
                                 ? allows(entry, source, request)
-                                : source.allow() && source.permissions().isEmpty() && !entry.jwt();
+                                : admits(entry, source);
                     }
                 }
             }
         }
-        return defaultAllow;
+        return defaultAllow && (caller.origin() != Origin.PEER || wildcardsAdmitPeer(entrance, http, request));
+    }
+
+    /** A local wildcard that denies comes first, and then one with permissions or a JWT requirement. */
+    private boolean wildcardsAdmitPeer(Entrance entrance, boolean http, Request request) {
+        List<Boolean> verdicts = new ArrayList<>();
+        for (Entry entry : List.of(entries.get(entrance.service()), entries.get("*"))) {
+            for (Source source : entry.sources()) {
+                if (source.name().equals("*") && !source.peer() && !admits(entry, source)) {
+                    if (!source.allow() && source.permissions().isEmpty()) {
+                        return false;
+                    }
+                    verdicts.add(http && allows(entry, source, request));
+                }
+            }
+        }
+        return verdicts.isEmpty() || verdicts.getFirst();
+    }
+
+    private static boolean admits(Entry entry, Source source) {
+        return source.allow() && source.permissions().isEmpty() && !entry.jwt();
     }
 
     private boolean allows(Entry entry, Source source, Request request) {

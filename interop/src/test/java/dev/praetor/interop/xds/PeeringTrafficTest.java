@@ -5,10 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.praetor.interop.agent.Executable;
 import dev.praetor.interop.xds.TestMesh.Node;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.net.SocketException;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,6 +42,34 @@ final class PeeringTrafficTest {
     @Test
     void betweenPraetorClusters() throws IOException {
         carryTraffic(server(Executable.path(), "west"), server(Executable.path(), "east"));
+    }
+
+    @Test
+    void wildcardDenyCoversPeersUnderDefaultAllow() throws IOException {
+        Node exporter = server(Executable.path(), "east", "-hcl=default_intention_policy = \"allow\"");
+        List<Integer> ports = connect(server(Executable.path(), "west"), exporter);
+        String intentions = "{\"Kind\": \"service-intentions\", \"Name\": \"*\", \"Sources\": [%s]}";
+        String denyAll = "{\"Name\": \"*\", \"Action\": \"deny\"}";
+
+        exporter.configure(intentions.formatted(denyAll));
+        mesh.awaitStatus(ports.getFirst(), "/", 403);
+        TestMesh.eventually(() -> assertThat(isServed(ports.getLast())).isFalse());
+
+        exporter.configure(
+                intentions.formatted(denyAll + ", {\"Name\": \"web\", \"Peer\": \"west\", \"Action\": \"allow\"}"));
+        mesh.awaitStatus(ports.getFirst(), "/", 200);
+        TestMesh.eventually(() -> assertThat(isServed(ports.getLast())).isTrue());
+    }
+
+    /** Uses a new connection, because an open one keeps its intentions until Envoy has drained it. */
+    private static boolean isServed(int port) throws IOException {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            socket.setSoTimeout(30_000);
+            socket.getOutputStream().write("GET / HTTP/1.0\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+            return socket.getInputStream().read() >= 0;
+        } catch (SocketException reset) {
+            return false;
+        }
     }
 
     @Tag("consul")
@@ -75,15 +108,11 @@ final class PeeringTrafficTest {
         assertThat(importer.agent().log() + exporter.agent().log()).doesNotContain("can't find");
     }
 
-    private Node server(String executable, String datacenter) {
+    private Node server(String executable, String datacenter, String... more) {
+        Stream<String> flags = Stream.of(
+                "-server", "-bootstrap", "-datacenter=" + datacenter, "-grpc-tls-port=" + mesh.freePort(), ACLS);
         return mesh.startAgent(
-                executable,
-                datacenter,
-                "-server",
-                "-bootstrap",
-                "-datacenter=" + datacenter,
-                "-grpc-tls-port=" + mesh.freePort(),
-                ACLS);
+                executable, datacenter, Stream.concat(flags, Stream.of(more)).toArray(String[]::new));
     }
 
     private Node clientOfConsul(String datacenter) {
@@ -92,7 +121,8 @@ final class PeeringTrafficTest {
                 Executable.path(), datacenter + "-client", "-datacenter=" + datacenter, "-retry-join=" + server, ACLS);
     }
 
-    private void carryTraffic(Node importer, Node exporter) throws IOException {
+    /** Returns the importer's ports for an HTTP service and a TCP service, once both work. */
+    private List<Integer> connect(Node importer, Node exporter) throws IOException {
         startGateway(exporter, "east-gateway");
         startGateway(importer, "west-gateway");
         int application = mesh.startApplication();
@@ -114,6 +144,11 @@ final class PeeringTrafficTest {
 
         mesh.awaitStatus(apiPort, "/", 200);
         mesh.awaitStatus(dbPort, "/", 200);
+        return List.of(apiPort, dbPort);
+    }
+
+    private void carryTraffic(Node importer, Node exporter) throws IOException {
+        int apiPort = connect(importer, exporter).getFirst();
         if (importer.executable().equals(Executable.path())) {
             assertThat(importer.agent()
                             .get("/v1/praetor/connect/explain?source=web&destination=api")

@@ -252,6 +252,9 @@ public record Advice(Situation situation) {
             case POLICY_RESTRICTION_IGNORED ->
                 write("Correct each policy, and move its rules out of any partition or namespace block: praetor acl"
                         + " policy update -name NAME -rules @FILE");
+            case EXPORT_DENIED ->
+                write("Add a source with Peer to each service's intentions, as in"
+                        + " docs/mesh/intentions.md#callers-from-peers: praetor config write FILE");
             case DENIES_AS_SERVERS_DO ->
                 restart("Give this agent's callers the tokens and intentions that they need. Then set " + names
                         + " on it, and restart it; see docs/operate/security/acls.md#client-agents");

@@ -46,6 +46,7 @@ public record Finding(
             "policies",
             "defaults",
             "intentions",
+            "exports",
             "membership",
             "grpc",
             "registrations",

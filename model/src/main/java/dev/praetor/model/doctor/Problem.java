@@ -113,6 +113,7 @@ public enum Problem {
     /** The settings that would confirm it. */
     DENIES_AS_SERVERS_DO("defaults", "warn"),
     MESH_DENIES_WITHOUT_ACLS("intentions", "warn"),
+    EXPORT_DENIED("exports", "warn"),
     /** The directory. */
     MEMBERSHIP_NOT_STORED("membership", "warn"),
     /** The configuration directory. */
@@ -180,6 +181,7 @@ public enum Problem {
                     POLICY_RESTRICTION_IGNORED,
                     DENIES_AS_SERVERS_DO,
                     MESH_DENIES_WITHOUT_ACLS,
+                    EXPORT_DENIED,
                     JAVA_VULNERABLE,
                     CLIENT_JVM_OPTIONS,
                     NO_GRPC_PORT,

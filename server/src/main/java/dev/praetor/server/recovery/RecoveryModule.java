@@ -205,6 +205,10 @@ public final class RecoveryModule implements ServerModule {
         PendingConfigCheck.of(history.journal().view(), permissions.authorizer())
                 .ifPresent(observed::add);
         PolicyCheck.of(context.consensus().snapshot(), permissions.authorizer()).ifPresent(observed::add);
+        if (context.settings().connect().allowsByDefault(context.settings().acl())) {
+            ExportCheck.of(context.consensus().snapshot(), context.settings().datacenter(), permissions.authorizer())
+                    .ifPresent(observed::add);
+        }
         observed.addAll(LeaderChecks.of(context, permissions.authorizer()));
         GatewayCertificates.check(
                         context.consensus().snapshot(),
