@@ -32,7 +32,7 @@ final class FileRulesTest {
             .that()
             .resideOutsideOfPackages("dev.praetor.bench..", "dev.praetor.build..")
             .and()
-            .haveNameNotMatching(".*\\.(CaptureDirectory|PidFile|RemoteExec|client\\.watch\\.LastKnown)")
+            .haveNameNotMatching(".*\\.(CaptureDirectory|RemoteExec|client\\.watch\\.LastKnown)")
             .should()
             .callMethodWhere(DescribedPredicate.describe(
                     "the target is Files.write or Files.writeString",

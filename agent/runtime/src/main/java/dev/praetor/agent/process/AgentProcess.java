@@ -25,6 +25,7 @@ import dev.praetor.agent.start.HostId;
 import dev.praetor.agent.start.Logs;
 import dev.praetor.agent.start.NodeId;
 import dev.praetor.agent.start.PidFile;
+import dev.praetor.agent.start.ProcessLock;
 import dev.praetor.agent.start.ReloadFile;
 import dev.praetor.agent.start.ServiceManager;
 import dev.praetor.agent.start.ShutdownMode;
@@ -123,6 +124,12 @@ public final class AgentProcess {
             config = load();
         }
         preloader.awaitNetty();
+        try (ProcessLock _ = ProcessLock.onDataDirectory(config.node().dataDirectory())) {
+            return run(config);
+        }
+    }
+
+    private int run(RuntimeConfig config) throws StartException {
         Logs logs = Logs.open(config.settings(), "consul", logStream);
         Path data = config.node().dataDirectory();
         boolean madeRoom = config.node().server() && data != null && ServerNode.makeRoom(data);
@@ -153,13 +160,15 @@ public final class AgentProcess {
         config.warnings().forEach(log::warn);
         config.unimplemented().forEach(log::warn);
         ShutdownMode exit;
-        try {
+        try (PidFile _ = PidFile.write(config.get(NodeKeys.PID_FILE))) {
             exit = AgentTls.enrolls(config)
                     ? enrollAndServe(config, nodeId, tls, logs)
                     : serve(config, nodeId, tls, logs, _ -> {});
             while (exit.restart()) {
                 exit = restart(nodeId, logs);
             }
+        } catch (StartException e) {
+            exit = failedStart(e.text());
         } catch (RuntimeException e) {
             log.atError().setCause(e).log("Unexpected error");
             exit = ShutdownMode.failed(1, e.toString());
@@ -263,7 +272,6 @@ public final class AgentProcess {
         Signals signals = Signals.install(config.settings(), shutdown);
         try (HeapGuard _ = HeapGuard.start(config.node(), halt)) {
             StartRules.check(config);
-            PidFile pidFile = PidFile.write(config.get(NodeKeys.PID_FILE));
             Agent agent = Agent.start(config, nodeId, tls, host);
             started.accept(agent);
             reloads.begin(agent);
@@ -282,7 +290,6 @@ public final class AgentProcess {
             manager.stopping();
             ShutdownMode exit = depart(agent, mode);
             ParallelTasks.run(agent::close, () -> updateLastSeen(config, false));
-            pidFile.remove();
             return exit;
         } catch (StartException e) {
             return failedStart(e.text());

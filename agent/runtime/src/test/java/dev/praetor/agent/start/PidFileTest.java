@@ -11,12 +11,13 @@ class PidFileTest {
     @Test
     void removesTheFileOnlyWhileItNamesThisProcess(@TempDir Path directory) throws Exception {
         Path file = directory.resolve("agent.pid");
-        PidFile.write(file.toString()).remove();
+        Files.writeString(file, "99999999999");
+        PidFile.write(file.toString()).close();
         assertThat(file).doesNotExist();
 
         PidFile own = PidFile.write(file.toString());
         Files.writeString(file, "0");
-        own.remove();
+        own.close();
         assertThat(file).hasContent("0");
     }
 }
