@@ -203,6 +203,19 @@ public final class HistoryObjects {
         };
     }
 
+    /** Returns a version of a check with its service's tags hidden. */
+    public static @Nullable Bytes checkWithoutTags(@Nullable Bytes version) {
+        if (version == null) {
+            return null;
+        }
+        HealthCheck check = decode(version, HealthCheckCodec.INSTANCE);
+        return encode(
+                HealthCheckBuilder.from(check)
+                        .serviceTags(hidden(check.serviceTags()))
+                        .build(),
+                HealthCheckCodec.INSTANCE);
+    }
+
     private static List<String> hidden(@Nullable List<String> tags) {
         return Collections.nCopies(Lists.orEmpty(tags).size(), HIDDEN);
     }

@@ -180,14 +180,17 @@ final class Maintenance {
     /** Returns whether the segment has any record that the erasure covers. */
     @SuppressWarnings("ReferenceEquality") // stores have identity
     private boolean erase(SegmentStore store, Segment segment, Manifest.Rule erasure) {
-        List<Term> terms = List.of(Term.name(erasure.kind(), erasure.names()));
+        List<Term> terms = erasure.selection().kinds().stream()
+                .sorted()
+                .map(kind -> Term.name(kind, erasure.names()))
+                .toList();
         Range remaining = Range.of(0, erasure.through(), false);
         boolean found = false;
         while (true) {
             List<HistoryRecord> batch = new ArrayList<>();
             store.scan(segment.id(), terms, remaining, record -> {
                 if (erasure.covers(record)) {
-                    batch.add(record.erased());
+                    batch.add(erasure.erase(record));
                 }
                 return batch.size() < ERASE_BATCH;
             });

@@ -2,6 +2,7 @@ package dev.praetor.server.journal;
 
 import dev.praetor.base.Bytes;
 import dev.praetor.model.history.HistoryKind;
+import dev.praetor.model.history.HistoryObjects;
 import dev.praetor.model.history.HistoryRecord;
 import dev.praetor.model.history.NameFilter;
 import dev.praetor.model.wire.MsgpackException;
@@ -25,10 +26,26 @@ final class Manifest {
             this(HistoryKind.KEY, keys, through);
         }
 
+        /** A check holds a copy of its service's tags. */
+        Selection selection() {
+            return kind == HistoryKind.SERVICE
+                    ? Selection.of(names, kind, HistoryKind.CHECK)
+                    : Selection.of(names, kind);
+        }
+
         boolean covers(HistoryRecord record) {
+            return record.index() <= through
+                    && Section.of(record.kind()) == Section.of(kind)
+                    && selection().matcher().test(record);
+        }
+
+        /** Returns a covered record without the values that this rule erases. */
+        HistoryRecord erase(HistoryRecord record) {
             return record.kind() == kind
-                    && record.index() <= through
-                    && Selection.of(names, kind).matcher().test(record);
+                    ? record.erased()
+                    : record.withVersions(
+                            HistoryObjects.checkWithoutTags(record.before()),
+                            HistoryObjects.checkWithoutTags(record.after()));
         }
     }
 
@@ -95,12 +112,13 @@ final class Manifest {
 
     /** Returns a record without the values that were erased. */
     HistoryRecord masked(HistoryRecord record) {
+        HistoryRecord masked = record;
         for (Rule erasure : erasures) {
             if (erasure.covers(record)) {
-                return record.erased();
+                masked = erasure.erase(masked);
             }
         }
-        return record;
+        return masked;
     }
 
     /**

@@ -5,6 +5,8 @@ import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Authorizer;
 import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.agentless.Agentless;
+import dev.praetor.model.config.entry.ProxyConfigEntry;
+import dev.praetor.model.config.entry.ServiceConfigEntry;
 import dev.praetor.model.history.HistoryException;
 import dev.praetor.model.history.HistoryKind;
 import dev.praetor.model.history.HistoryRecord;
@@ -22,6 +24,7 @@ import dev.praetor.state.config.HealthWithThresholds;
 import dev.praetor.state.config.PageHealth;
 import dev.praetor.state.config.WithCentralConfig;
 import dev.praetor.state.config.WithThreshold;
+import dev.praetor.state.gateway.GatewayLinks;
 import dev.praetor.state.history.Rewind;
 import dev.praetor.state.history.Subjects;
 import dev.praetor.state.interest.Query;
@@ -29,6 +32,7 @@ import dev.praetor.state.kv.EntriesForNames;
 import dev.praetor.state.kv.ListEntries;
 import dev.praetor.state.kv.ListKeyNames;
 import dev.praetor.state.kv.PageKeys;
+import dev.praetor.state.mesh.TerminatingGateways;
 import dev.praetor.state.table.Interest;
 import dev.praetor.state.table.KeyBuilder;
 import dev.praetor.state.table.Names;
@@ -42,6 +46,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Rebuilds the rows that a query reads as they were at a past point. The cost depends on the later changes to them. */
 public final class PastStates {
@@ -104,10 +109,37 @@ public final class PastStates {
                 changes.putAll(nodeChanges(view, selection.names().name().utf8(), found.values(), index, budget));
             }
         }
+        Selection defaults = destinationDefaults(view, query, changes.values());
+        if (defaults != null) {
+            Map<Bytes, HistoryRecord> found = view.firstChanges(defaults, index, _ -> true, record -> record, budget);
+            requireValues(view, defaults, found.values(), authorizer);
+            changes.putAll(found);
+        }
         if (needsValues(query)) {
             changes.values().forEach(guard);
         }
         return Rewind.to(index, view.state(), changes.values(), hiddenKeys, budget::charge);
+    }
+
+    /** Selects the defaults of a service if a gateway's wildcard may have linked it as a destination. */
+    private static @Nullable Selection destinationDefaults(
+            JournalView view, Query<?> query, Collection<HistoryRecord> changes) {
+        return switch (query) {
+            case WithThreshold health -> destinationDefaults(view, health.instances(), changes);
+            case TerminatingGateways.Endpoints endpoints
+            when GatewayLinks.hasTerminatingWildcard(view.state())
+                    || changes.stream().anyMatch(change -> change.kind() == HistoryKind.CONFIG) ->
+                entry(ServiceConfigEntry.KIND, endpoints.service());
+            default -> null;
+        };
+    }
+
+    private static Selection entry(String kind, String name) {
+        return Selection.of(new NameFilter(Subjects.configName(kind, name), false), HistoryKind.CONFIG);
+    }
+
+    private static Selection entries(String kind) {
+        return Selection.of(new NameFilter(Subjects.configName(kind, ""), true), HistoryKind.CONFIG);
     }
 
     private static boolean needsValues(Query<?> query) {
@@ -218,8 +250,10 @@ public final class PastStates {
             case WithThreshold health -> select(health.instances(), selections);
             case HealthWithThresholds health -> select(health.instances(), selections);
             case PageHealth page -> select(page.source(), selections);
+            case TerminatingGateways.Endpoints _ ->
+                selections.addAll(List.of(CATALOG, entries(GatewayLinks.TERMINATING)));
             case WithCentralConfig<?> merged -> {
-                selections.add(ENTRIES);
+                selections.addAll(List.of(entries(ProxyConfigEntry.KIND), entries(ServiceConfigEntry.KIND)));
                 select(merged.catalog(), selections);
             }
             default -> select(query.interest(), false, selections);
@@ -256,12 +290,8 @@ public final class PastStates {
             case Interest.Service _ -> selections.addAll(List.of(CATALOG, ENTRIES));
             case Interest.Node node ->
                 selections.add(new Selection(CATALOG.kinds(), NameFilter.ALL, Set.of(node.name())));
-            case Interest.Entry entry ->
-                selections.add(Selection.of(
-                        new NameFilter(Subjects.configName(entry.kind(), entry.name()), false), HistoryKind.CONFIG));
-            case Interest.EntryKind kind ->
-                selections.add(
-                        Selection.of(new NameFilter(Subjects.configName(kind.kind(), ""), true), HistoryKind.CONFIG));
+            case Interest.Entry entry -> selections.add(entry(entry.kind(), entry.name()));
+            case Interest.EntryKind kind -> selections.add(entries(kind.kind()));
             case Interest.Subject _ -> selections.add(CATALOG);
             case Interest.Table table -> selections.add(selectTable(table.name()));
             case Interest.AnyOf any -> any.parts().forEach(part -> select(part, byName, selections));

@@ -13,6 +13,8 @@ import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.acl.ACLTokenBatchDeleteRequest;
 import dev.praetor.model.acl.ACLTokenBatchSetRequest;
 import dev.praetor.model.acl.ACLTokenBuilder;
+import dev.praetor.model.catalog.HealthCheckBuilder;
+import dev.praetor.model.catalog.NodeServiceBuilder;
 import dev.praetor.model.catalog.RegisterRequestBuilder;
 import dev.praetor.model.config.ConfigEntryRequest;
 import dev.praetor.model.config.entry.ServiceConfigEntry;
@@ -148,6 +150,34 @@ class JournalTest {
         manifest.erasures.add(new Manifest.Rule(HistoryKind.CONFIG, NameFilter.ALL, 4));
 
         assertThat(Manifest.decode(manifest.encode()).erasures).isEqualTo(manifest.erasures);
+    }
+
+    @Test
+    void erasesAServicesTagsFromItsChecksOnTheDisk() throws RocksDBException {
+        try (JournalFixture fixture = new JournalFixture(SMALL_SEGMENTS, directory)) {
+            fixture.apply(
+                    MessageType.REGISTER,
+                    new RegisterRequestBuilder()
+                            .node("n1")
+                            .address("192.0.2.1")
+                            .service(new NodeServiceBuilder()
+                                    .id("web")
+                                    .service("web")
+                                    .tags(List.of("leaked-value"))
+                                    .build())
+                            .check(new HealthCheckBuilder()
+                                    .node("n1")
+                                    .checkId("c")
+                                    .serviceId("web")
+                                    .notes("kept-value")
+                                    .build())
+                            .build());
+            fixture.journal().beforeSnapshot();
+            fixture.apply(
+                    HistoryStateModule.ERASE_OBJECT_HISTORY,
+                    new EraseRequest("", "service", new NameFilter(Bytes.of("web"), false), new WriteRequest("")));
+        }
+        assertThat(storedValues()).contains("kept-value").doesNotContain("leaked-value");
     }
 
     @Test

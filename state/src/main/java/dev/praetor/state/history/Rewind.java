@@ -28,7 +28,7 @@ public final class Rewind {
 
     private Rewind() {}
 
-    /** Returns a record without the parts that undoing it does not need: its author and the new version. */
+    /** Returns a record without the parts that undoing it does not need: the new version, and any author but a TTL. */
     public static HistoryRecord essentials(HistoryRecord record) {
         return new HistoryRecord(
                 record.index(),
@@ -38,7 +38,7 @@ public final class Rewind {
                 record.node(),
                 record.id(),
                 record.op(),
-                Author.UNKNOWN,
+                record.author().cause().equals(Author.TTL.cause()) ? Author.TTL : Author.UNKNOWN,
                 record.before(),
                 null);
     }

@@ -35,6 +35,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TerminatingGateways {
 
+    /**
+     * A query for a service's mesh endpoints. Of the config entries, it reads only those of terminating gateways, and if
+     * one has a wildcard, the service's defaults.
+     */
+    public sealed interface Endpoints {
+        String service();
+    }
+
     private TerminatingGateways() {}
 
     /** Returns the query for a service's instances or mesh endpoints, with their nodes and checks. */
@@ -50,7 +58,7 @@ public final class TerminatingGateways {
     }
 
     private record WithChecks(String service, Query<List<CheckServiceNode>> direct)
-            implements Query<List<CheckServiceNode>> {
+            implements Query<List<CheckServiceNode>>, Endpoints {
 
         @Override
         public Indexed<List<CheckServiceNode>> run(StateSnapshot snapshot) {
@@ -68,7 +76,8 @@ public final class TerminatingGateways {
         }
     }
 
-    private record WithNodes(String service, Query<List<ServiceNode>> direct) implements Query<List<ServiceNode>> {
+    private record WithNodes(String service, Query<List<ServiceNode>> direct)
+            implements Query<List<ServiceNode>>, Endpoints {
 
         @Override
         public Indexed<List<ServiceNode>> run(StateSnapshot snapshot) {

@@ -115,6 +115,59 @@ class HistoryCommandsTest {
     }
 
     @Test
+    void erasingAServiceHidesItsTagsInItsChecksToo() {
+        String registration = """
+            {"Node": "tagged", "Address": "192.0.2.1", "Service": {"Service": "tagged", "Tags": ["%s"]},
+             "Check": {"CheckID": "c", "ServiceID": "tagged", "Notes": "kept", "Status": "passing"}}
+            """;
+        AGENT.put("/v1/catalog/register", registration.formatted("hunter2"));
+        String leaked = put("tagged-point", "");
+        AGENT.put("/v1/catalog/register", registration.formatted("clean"));
+
+        run("history erase -kind=service -name=tagged -yes");
+
+        for (String path :
+                List.of("/v1/praetor/history?name=tagged&kind=check", "/v1/health/service/tagged?at=" + leaked)) {
+            assertThat(AGENT.get(path)).contains("kept").doesNotContain("hunter2");
+        }
+    }
+
+    @Test
+    void pastMeshEndpointsNeedOnlyTheEntriesThatLinkGateways() {
+        String defaults = "{\"Kind\": \"service-defaults\", \"Name\": \"meshed\", \"Meta\": {\"key\": \"%s\"}}";
+        AGENT.put("/v1/catalog/register", """
+            {"Node": "meshed", "Address": "192.0.2.1", "Service": {"Service": "meshed", "Port": 4712, "Connect": {"Native": true}}}
+            """);
+        AGENT.put("/v1/config", defaults.formatted("hunter2"));
+        String point = put("meshed-point", "");
+        AGENT.put("/v1/config", defaults.formatted("clean"));
+        run("history erase -kind=config -name=service-defaults/meshed -yes");
+
+        assertThat(AGENT.get("/v1/health/connect/meshed?at=" + point)).contains("4712");
+        assertThat(AGENT.get("/v1/catalog/connect/meshed?at=" + point)).contains("4712");
+    }
+
+    @Test
+    void pastMeshEndpointsIncludeTheGatewayOfAFormerDestination() {
+        AGENT.put("/v1/catalog/register", """
+            {"Node": "exit", "Address": "192.0.2.1", "Service": {"Kind": "terminating-gateway", "Service": "exit", "Port": 4713}}
+            """);
+        AGENT.put("/v1/config", """
+            {"Kind": "service-defaults", "Name": "outside", "Destination": {"Addresses": ["192.0.2.2"], "Port": 80}}
+            """);
+        AGENT.put("/v1/config", """
+            {"Kind": "terminating-gateway", "Name": "exit", "Services": [{"Name": "*"}]}
+            """);
+        await().until(() -> AGENT.get("/v1/health/connect/outside").contains("4713"));
+        String point = put("outside-point", "");
+
+        for (String entry : List.of("service-defaults/outside", "terminating-gateway/exit")) {
+            AGENT.delete("/v1/config/" + entry);
+            assertThat(AGENT.get("/v1/health/connect/outside?at=" + point)).contains("4713");
+        }
+    }
+
+    @Test
     void rollbackRestoresAKeyThatWasLockedOnlyAfterThePoint() {
         String good = put("mistaken/config", "kept");
         String session =

@@ -96,9 +96,10 @@ record KeyRollback(JournalView view, RollbackRequest request, Permissions permis
     }
 
     /** Writing such a key would make it permanent. One that a session locked only after the point was permanent then. */
-    private static boolean wasTemporary(HistoryRecord change, @Nullable String endedBy) {
+    static boolean wasTemporary(HistoryRecord change, @Nullable String endedBy) {
         Bytes before = change.before();
         return HistoryObjects.hadTtl(change)
+                || change.author().equals(Author.TTL)
                 || (endedBy != null
                         && (before == null
                                 || !endedBy.equals(Author.SESSION)
