@@ -29,6 +29,7 @@ import java.net.DatagramSocket;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.StandardSocketOptions;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -128,6 +129,8 @@ final class DnsListener implements AutoCloseable {
         // Check that the port is free, because SO_REUSEPORT would also share it with another process.
         try (DatagramSocket probe = new DatagramSocket(address)) {
             bound = new InetSocketAddress(address.getAddress(), probe.getLocalPort());
+            // A child process that is starting holds a copy of this socket, which must not block the next ones.
+            probe.setOption(StandardSocketOptions.SO_REUSEPORT, true);
         }
         Ipv6Sockets ipv6 = address.getAddress().isAnyLocalAddress()
                 ? new Ipv6Sockets(bound.getPort(), Ipv6Sockets::ofHost, this::openOnEachLoop)

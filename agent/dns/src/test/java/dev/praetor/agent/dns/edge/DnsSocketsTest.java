@@ -21,6 +21,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -161,6 +163,28 @@ final class DnsSocketsTest {
         byte[] padded = Arrays.copyOf(query, 6000);
         assertThat(id(dns.client().overUdp(padded))).isEqualTo(9);
         assertThat(id(dns.client().overTcp(Arrays.copyOf(query, 65535)))).isEqualTo(9);
+    }
+
+    /** A new child process briefly holds a copy of each socket, including one that was just closed. */
+    @Test
+    void bindsWhileChildProcessesStart() throws Exception {
+        AtomicBoolean binding = new AtomicBoolean(true);
+        FutureTask<Void> children = new FutureTask<>(() -> {
+            while (binding.get()) {
+                new ProcessBuilder("true").start().waitFor();
+            }
+            return null;
+        });
+        Thread.ofPlatform().start(children);
+        try {
+            for (int i = 0; i < 200; i++) {
+                assertThat(dns.bindUdp(new InetSocketAddress("127.0.0.1", 0)).getPort())
+                        .isPositive();
+            }
+        } finally {
+            binding.set(false);
+            children.get();
+        }
     }
 
     /** A client accepts a response only from the address it queried. */
