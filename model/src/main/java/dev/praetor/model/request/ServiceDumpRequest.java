@@ -7,7 +7,7 @@ import dev.praetor.model.wire.Inline;
 /**
  * A read of all service instances, or of those of a kind.
  *
- * @param summary if set, the server returns that summary instead of the instances. Consul and earlier releases ignore
+ * @param summary if set, the server returns that summary instead of the instances. Consul's servers ignore
  *     it, so the caller must be able to compute the summary too
  */
 @GoStruct("ServiceDumpRequest")

@@ -48,6 +48,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Owners are chosen by rendezvous hashing, so a new leader makes the same choice, and the loss of a server moves
  * only that server's checks.
+ *
+ * <p>This class exceeds 500 lines because reports, second opinions, retests and lost servers all change the same assignment,
+ * and each of them must cancel the orders that it makes obsolete.
  */
 final class ProbeCoordinator implements WorkerLink.Listener {
 

@@ -138,7 +138,7 @@ final class EvidenceReader {
                         : Reply.of(new Catalog(dump.health(), dump.meta().resultsFilteredByAcls())));
     }
 
-    /** Consul's servers and earlier releases send the instances, which lack the nodes that have no service. */
+    /** Consul's servers send the instances instead of the counts. Nodes without a service take another request. */
     private Reply<Catalog> countHere(IndexedNodesWithGateways dump) {
         var request = new ChecksInStateRequest(
                 datacenter, null, "any", QuerySourceCodec.ZERO, "", stale("Status != \"passing\""));
