@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 
 /**
  * The RocksDB keys of a block's three entries: {@code segment part position}, with the position of its last record.
- * The segment comes first, so that writes are nearly sequential and one range deletion drops a segment.
+ * The segment comes first, so that writes are nearly sequential and a dropped segment is one range to compact.
  */
 final class BlockKeys {
 

@@ -2,6 +2,7 @@ package dev.praetor.server.journal;
 
 import dev.praetor.base.memory.HeapShare;
 import dev.praetor.consensus.jraft.storage.PrivateFiles;
+import dev.praetor.consensus.jraft.storage.RangeDeletions;
 import dev.praetor.model.history.HistoryRecord;
 import dev.praetor.model.wire.MsgpackException;
 import java.io.IOException;
@@ -151,9 +152,7 @@ final class RocksStore implements SegmentStore {
                     continue;
                 }
                 if (BlockIndex.generation(entries.value()) >= generation) {
-                    batch.delete(key);
-                    batch.delete(BlockKeys.sibling(key, BlockKeys.NAMES));
-                    batch.delete(BlockKeys.sibling(key, BlockKeys.RECORDS));
+                    deleteBlock(key);
                 }
                 entries.next();
             }
@@ -298,7 +297,22 @@ final class RocksStore implements SegmentStore {
     @Override
     public void drop(int segment) {
         forget(segment);
-        run(_ -> batch.deleteRange(BlockKeys.start(segment), BlockKeys.start(segment + 1)));
+        run(db -> {
+            try (Slice upper = new Slice(BlockKeys.end(segment, BlockKeys.HASHES));
+                    ReadOptions bounds = new ReadOptions().setIterateUpperBound(upper);
+                    RocksIterator blocks = db.newIterator(bounds)) {
+                for (blocks.seek(BlockKeys.start(segment)); blocks.isValid(); blocks.next()) {
+                    deleteBlock(blocks.key());
+                }
+                blocks.status();
+            }
+        });
+    }
+
+    private void deleteBlock(byte[] hashesKey) throws RocksDBException {
+        batch.delete(hashesKey);
+        batch.delete(BlockKeys.sibling(hashesKey, BlockKeys.NAMES));
+        batch.delete(BlockKeys.sibling(hashesKey, BlockKeys.RECORDS));
     }
 
     @Override
@@ -375,7 +389,11 @@ final class RocksStore implements SegmentStore {
 
     @Override
     public void verify() {
-        run(RocksDB::verifyChecksum);
+        run(db -> {
+            db.verifyChecksum();
+            RangeDeletions.compactAway(db);
+            PrivateFiles.restrictTree(directory);
+        });
     }
 
     @Override

@@ -37,7 +37,7 @@ interface SegmentStore extends AutoCloseable {
     /** Removes the dropped and replaced records of the segments with IDs from first to last from the files. */
     void purge(int first, int last);
 
-    /** Reads all files, to detect damage. */
+    /** Reads all files, to detect damage, and converts those that a later RocksDB could not keep readable. */
     void verify();
 
     @Override

@@ -328,6 +328,7 @@ class JournalTest {
                     ReadOptions read = new ReadOptions();
                     SstFileReader reader = new SstFileReader(options)) {
                 reader.open(file.getPath());
+                assertThat(reader.getTableProperties().getNumRangeDeletions()).isZero();
                 try (SstFileReaderIterator entries = reader.newIterator(read)) {
                     for (entries.seekToFirst(); entries.isValid(); entries.next()) {
                         text.append(new String(entries.value(), StandardCharsets.ISO_8859_1));

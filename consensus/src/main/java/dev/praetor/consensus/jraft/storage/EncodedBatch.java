@@ -7,11 +7,12 @@ import java.util.List;
 
 /**
  * One write of {@link RocksLog}, as RocksDB encodes it in its write-ahead log: a sequence number, a count, and that
- * many changes, each with a tag and two length-prefixed strings.
+ * many changes, each with a tag, a length-prefixed key and, unless it deletes one key, a length-prefixed value.
  *
  * @param sequence rises with every change to the database; {@link Long#MAX_VALUE} if the bytes end before it
  */
 record EncodedBatch(Shape shape, long sequence, List<Change> changes) {
+    private static final int DELETE = 0x0;
     private static final int PUT = 0x1;
     private static final int DELETE_RANGE = 0xf;
 
@@ -45,10 +46,14 @@ record EncodedBatch(Shape shape, long sequence, List<Change> changes) {
     private static Shape readChanges(ByteBuffer in, List<Change> changes) {
         for (int count = Integer.reverseBytes(in.getInt()); count != 0; count--) {
             int tag = in.get();
-            if ((tag != PUT && tag != DELETE_RANGE) || in.get() != Long.BYTES) {
+            if ((tag != PUT && tag != DELETE && tag != DELETE_RANGE) || in.get() != Long.BYTES) {
                 return Shape.MALFORMED;
             }
             long index = in.getLong();
+            if (tag == DELETE) {
+                changes.add(new Delete(index, index + 1));
+                continue;
+            }
             int length = readLength(in);
             if (length < 0 || (tag == DELETE_RANGE && length != Long.BYTES)) {
                 return Shape.MALFORMED;

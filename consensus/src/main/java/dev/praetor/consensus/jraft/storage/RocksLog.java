@@ -134,6 +134,12 @@ public final class RocksLog implements LogStorage {
 
     private void openDatabase() throws RocksDBException {
         database = RocksDB.open(settings.options(), directory.toString());
+        try {
+            RangeDeletions.compactAway(database);
+        } catch (RocksDBException cause) {
+            // The entries were verified, and the next write replaces a damaged table that held only deleted ones.
+            LOG.warn("{}", failure("compact", cause));
+        }
         PrivateFiles.restrictTree(directory);
         LogDirectory.deleteLeftovers(directory);
     }
@@ -427,32 +433,45 @@ public final class RocksLog implements LogStorage {
 
     @Override
     public boolean truncatePrefix(long firstIndexKept) {
+        long first = terms.first();
+        long end = Math.min(firstIndexKept, terms.last() + 1);
         newest = null;
         terms.removeBefore(firstIndexKept);
-        byte[] from = key(0);
-        byte[] to = key(firstIndexKept);
-        boolean deleted = write("truncate", db -> {
-            // If a crash undid this but not the next step, the log would have a gap.
-            db.deleteRange(db.getDefaultColumnFamily(), settings.syncWrite(), from, to);
-            db.deleteFilesInRanges(db.getDefaultColumnFamily(), List.of(from, to), false);
-            PrivateFiles.restrictTree(directory);
-        });
+        boolean deleted = first >= end
+                || write("truncate", db -> {
+                    // If a crash undid this but not the next step, the log would have a gap.
+                    delete(db, first, end);
+                    // A table outside this range may hold the only deletion of an older entry, which would then come
+                    // back.
+                    db.deleteFilesInRanges(db.getDefaultColumnFamily(), List.of(key(first), key(end)), false);
+                    PrivateFiles.restrictTree(directory);
+                });
         return deleted && dropDamageBefore(firstIndexKept);
     }
 
     @Override
     public boolean truncateSuffix(long lastIndexKept) {
         mark.lower(lastIndexKept);
+        unreadable.accumulateAndGet(lastIndexKept, Math::min);
+        return deleteAfter("truncate", lastIndexKept);
+    }
+
+    private boolean deleteAfter(String action, long lastIndexKept) {
+        long first = Math.max(terms.first(), lastIndexKept + 1);
+        long end = terms.last() + 1;
         newest = null;
         terms.removeAfter(lastIndexKept);
-        unreadable.accumulateAndGet(lastIndexKept, Math::min);
-        return write(
-                "truncate",
-                db -> db.deleteRange(
-                        db.getDefaultColumnFamily(),
-                        settings.syncWrite(),
-                        key(lastIndexKept + 1),
-                        key(Long.MAX_VALUE)));
+        return first >= end || write(action, db -> delete(db, first, end));
+    }
+
+    /** Deletes the entries from {@code first} to before {@code end} atomically, without {@link RangeDeletions}. */
+    private void delete(RocksDB db, long first, long end) throws RocksDBException {
+        try (WriteBatch batch = new WriteBatch()) {
+            for (long index = first; index < end; index++) {
+                batch.delete(key(index));
+            }
+            db.write(settings.syncWrite(), batch);
+        }
     }
 
     /** Deletes all entries, because they conflict with an installed snapshot that ends before {@code nextIndex}. */
@@ -464,12 +483,7 @@ public final class RocksLog implements LogStorage {
 
     /** Deletes all entries, once a snapshot covers them. */
     public boolean clear() {
-        newest = null;
         configurations.clear();
-        terms.removeAfter(0);
-        boolean deleted = write(
-                "reset",
-                db -> db.deleteRange(db.getDefaultColumnFamily(), settings.syncWrite(), key(0), key(Long.MAX_VALUE)));
-        return deleted && dropDamageBefore(Long.MAX_VALUE);
+        return deleteAfter("reset", 0) && dropDamageBefore(Long.MAX_VALUE);
     }
 }
