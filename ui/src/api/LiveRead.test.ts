@@ -14,6 +14,8 @@ class Script implements Environment {
     constructor(private readonly responses: (ApiResponse<unknown> | ApiError)[]) {}
 
     now = () => this.time;
+    mayBlock = () => true;
+    hasDraft = () => false;
 
     read = async (path: string, signal: AbortSignal): Promise<ApiResponse<unknown>> => {
         this.requests.push(path);

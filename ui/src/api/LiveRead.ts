@@ -1,3 +1,4 @@
+import { denialKind } from '../text/missingRule';
 import { ApiError, type ApiResponse, withQuery } from './client';
 
 /** The state of a query that is repeated whenever its result changes. */
@@ -17,6 +18,10 @@ export const NOTHING: Live<never> = { value: undefined, error: undefined };
 /** The I/O and clock that a query depends on. */
 export interface Environment {
     readonly read: (path: string, signal: AbortSignal) => Promise<ApiResponse<unknown>>;
+    /** Whether a request may wait for a change. Otherwise the query polls. */
+    readonly mayBlock: () => boolean;
+    /** Whether the value must outlive the token; see `drafts.ts`. */
+    readonly hasDraft: () => boolean;
     /** Monotonic time in milliseconds. */
     readonly now: () => number;
     /** Sleeps, returning early if the signal aborts. */
@@ -27,6 +32,7 @@ type Listener = (state: Live<unknown>) => void;
 
 /** The minimum interval between requests in milliseconds, so that a busy cluster cannot keep the browser busy. */
 const PACE = 900;
+const PACE_WITHOUT_BLOCKING = 2_000;
 /** The polling interval for endpoints that return no index and so cannot block. */
 const PACE_WITHOUT_INDEX = 5_000;
 const MAX_BACKOFF = 15_000;
@@ -84,7 +90,14 @@ export class LiveRead {
 
     /** Skips the backoff after a failure. */
     retryNow(): void {
-        if (this.running !== undefined && this.state.error !== undefined) {
+        if (this.state.error !== undefined) {
+            this.restart();
+        }
+    }
+
+    /** Abandons the request in flight and sends a new one, unless the query is paused. */
+    restart(): void {
+        if (this.running !== undefined) {
             this.pause();
             this.resume();
         }
@@ -96,7 +109,8 @@ export class LiveRead {
             const started = this.environment.now();
             try {
                 const waited = this.index;
-                const path = waited > 0 ? withQuery(this.path, { index: waited, wait: '60s' }) : this.path;
+                const blocks = this.environment.mayBlock();
+                const path = blocks && waited > 0 ? withQuery(this.path, { index: waited, wait: '60s' }) : this.path;
                 const { state, index } = await this.fetchState(path, signal);
                 if (signal.aborted) {
                     return;
@@ -113,7 +127,8 @@ export class LiveRead {
                 ) {
                     this.notify(state);
                 }
-                const pace = index === 0 ? PACE_WITHOUT_INDEX : Math.max(PACE, this.pace?.(state.value) ?? 0);
+                const least = blocks ? PACE : PACE_WITHOUT_BLOCKING;
+                const pace = index === 0 ? PACE_WITHOUT_INDEX : Math.max(least, this.pace?.(state.value) ?? 0);
                 await this.environment.pause(pace - (this.environment.now() - started), signal);
             } catch (cause) {
                 if (signal.aborted) {
@@ -122,8 +137,9 @@ export class LiveRead {
                 failures += 1;
                 const error = cause instanceof ApiError ? cause : new ApiError(0, String(cause));
                 const isTransient = error.status === 0 || error.status === 429 || error.status >= 500;
+                const isHeld = this.environment.hasDraft() && denialKind(error.message) === 'token-lost';
                 this.index = 0;
-                this.notify({ value: isTransient ? this.state.value : undefined, error });
+                this.notify({ value: isTransient || isHeld ? this.state.value : undefined, error });
                 const backoff = Math.min(MAX_BACKOFF, 500 * 2 ** failures);
                 await this.environment.pause(backoff * (0.75 + Math.random() / 2), signal);
             }

@@ -19,12 +19,19 @@ export class ApiError extends Error {
     }
 }
 
-/** Whether the servers do not support the request, or the agent is older than this UI. */
+/** A write that got no response from the agent, so the servers may have applied it. */
+export class UnknownOutcome extends ApiError {
+    constructor(status: number) {
+        super(status, 'The agent did not respond, so the change may have been applied. Check before you try again.');
+    }
+}
+
+/** No response, or a proxy's response in place of the agent's. */
+const UNANSWERED = [0, 502, 504];
+
+/** Whether the servers do not support the request, as Consul's do not support Praetor's additions. */
 export function isUnsupported(error: unknown): boolean {
-    return (
-        error instanceof ApiError &&
-        (error.status === 501 || (error.status === 404 && error.message.startsWith('Invalid URL path')))
-    );
+    return error instanceof ApiError && error.status === 501;
 }
 
 export interface ApiResponse<T> {
@@ -62,7 +69,7 @@ export function withQuery(path: string, parameters: Record<string, string | numb
  */
 export async function request(path: string, call: RequestOptions = {}): Promise<Response> {
     if (!(call.isRead ?? (call.method ?? 'GET') === 'GET')) {
-        return send(path, call);
+        return send(path, call).catch((error) => Promise.reject(asWriteError(error, call)));
     }
     for (;;) {
         const mode = readMode(path);
@@ -84,6 +91,16 @@ export async function request(path: string, call: RequestOptions = {}): Promise<
     }
 }
 
+function asWriteError(error: unknown, { method = 'GET', isRead = false }: RequestOptions): unknown {
+    const isUnknown = method !== 'GET' && !isRead && error instanceof ApiError && UNANSWERED.includes(error.status);
+    return isUnknown ? new UnknownOutcome(error.status) : error;
+}
+
+/** Converts a network failure, which can also interrupt a response's body. */
+function unreachable(error: unknown, call: RequestOptions): unknown {
+    return call.signal?.aborted ? error : new ApiError(0, 'Cannot reach the agent.');
+}
+
 async function send(path: string, call: RequestOptions): Promise<Response> {
     const headers = new Headers();
     const token = call.token ?? session()?.secret;
@@ -102,13 +119,10 @@ async function send(path: string, call: RequestOptions): Promise<Response> {
     try {
         response = await fetch((await apiRoot()) + path, init);
     } catch (error) {
-        if (call.signal?.aborted) {
-            throw error;
-        }
-        throw new ApiError(0, 'Cannot reach the agent.');
+        throw unreachable(error, call);
     }
     if (!response.ok) {
-        const text = (await response.text()).trim();
+        const text = (await response.text().catch(() => '')).trim();
         throw new ApiError(response.status, text || defaultMessage(response.status), indexOf(response));
     }
     return response;
@@ -131,7 +145,7 @@ export function parseJson(text: string): unknown {
 /** Sends a request and parses the JSON response. */
 export async function read<T>(path: string, call: RequestOptions = {}): Promise<ApiResponse<T>> {
     const response = await request(path, call);
-    const text = await response.text();
+    const text = await response.text().catch((error) => Promise.reject(asWriteError(unreachable(error, call), call)));
     return {
         value: (text === '' ? null : parseJson(text)) as T,
         index: indexOf(response),

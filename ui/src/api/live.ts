@@ -1,6 +1,8 @@
 import { useEffect, useState } from 'preact/hooks';
 import { session, TOKEN_CHANGED } from '../session/token';
+import { mayBlock, shareTurn } from './blockingTurn';
 import { read } from './client';
+import { hasDraft } from './drafts';
 import { type Environment, type Live, LiveRead, NOTHING, type Pace } from './LiveRead';
 import { currentOutage, onOutageChange } from './outage';
 import { pause, withTimeout } from './poll';
@@ -12,6 +14,8 @@ const TIMEOUT_SECONDS = 75;
 
 const browser: Environment = {
     read: (path, signal) => withTimeout((inner) => read<unknown>(path, { signal: inner }), TIMEOUT_SECONDS, signal),
+    mayBlock,
+    hasDraft,
     now: () => performance.now(),
     pause,
 };
@@ -21,8 +25,12 @@ const reads = new Map<string, LiveRead>();
 
 const isShown = () => document.visibilityState === 'visible';
 
-// Background tabs stop polling. Browsers allow six connections per server across all tabs, and blocking queries would
-// use them up.
+shareTurn(() => {
+    for (const each of reads.values()) {
+        each.restart();
+    }
+});
+// Background tabs stop polling.
 document.addEventListener('visibilitychange', () => {
     for (const each of reads.values()) {
         isShown() ? each.resume() : each.pause();
@@ -37,7 +45,7 @@ window.addEventListener(TOKEN_CHANGED, () => {
     secret = session()?.secret;
     for (const each of reads.values()) {
         each.pause();
-        each.forget();
+        hasDraft() ? each.refresh() : each.forget();
         isShown() && each.resume();
     }
 });

@@ -18,7 +18,7 @@ export async function setMaintenance(target: MaintenanceTarget, enable: boolean,
     try {
         return (await read<{ readonly Note: string }>(path, { method: 'PUT', body })).value.Note;
     } catch (error) {
-        // Consul servers and earlier releases cannot reach another agent, but the other targets do not need that.
+        // Consul servers cannot reach another agent, but the other targets do not need that.
         const isLocal = node === settings.node && datacenter === settings.datacenter;
         if (!isUnsupported(error) || (hasAgent && !isLocal)) {
             throw error;

@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
-import { withQuery } from './client';
+import { isUnsupported, withQuery } from './client';
+import { useOptional } from './optional';
 import { usePolled } from './usePolled';
 
 /** What an instance has done with the keys under a prefix: /v1/praetor/config-reports. */
@@ -31,9 +32,6 @@ export type ReportQuery =
 /** The pages that show reports already have two blocking queries, so this polls. */
 const POLL_SECONDS = 2;
 
-/** The statuses of an agent without the route, and of servers without the feature. */
-const UNAVAILABLE = [404, 501];
-
 const NONE: readonly never[] = [];
 
 /** Follows the reports that cover a key, or those of an instance. There are none if they cannot be read. */
@@ -44,13 +42,14 @@ export function useReports(query: ReportQuery, dc: string, seconds = POLL_SECOND
 /** Polls a list, until the cluster turns out not to have it. */
 export function useOptionalList<T>(path: string, seconds: number): readonly T[] {
     const [unavailable, setUnavailable] = useState<string | undefined>(undefined);
-    const { value, error } = usePolled<readonly T[]>(unavailable === path ? undefined : path, seconds);
+    const live = usePolled<readonly T[]>(unavailable === path ? undefined : path, seconds);
+    const { error } = live;
     useEffect(() => {
-        if (error && UNAVAILABLE.includes(error.status)) {
+        if (isUnsupported(error)) {
             setUnavailable(path);
         }
     }, [error, path]);
-    return value ?? NONE;
+    return useOptional(live) ?? NONE;
 }
 
 const REJECTIONS_POLL_SECONDS = 5;

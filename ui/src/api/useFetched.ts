@@ -1,7 +1,9 @@
 import { useEffect, useState } from 'preact/hooks';
 import { useSession } from '../session/useSession';
-import { ApiError, read } from './client';
+import { ApiError, isUnsupported, read } from './client';
 import { type Live, NOTHING } from './LiveRead';
+import { useOptional } from './optional';
+import { withTimeout } from './poll';
 import { ThrottledTask } from './ThrottledTask';
 import { whenShown } from './whenShown';
 
@@ -10,21 +12,20 @@ interface State<T> {
     readonly live: Live<T>;
 }
 
-/**
- * Whether a retry may succeed. If the agent itself is unreachable, the blocking queries detect that and trigger a
- * reload when it returns.
- */
+const TIMEOUT_SECONDS = 30;
+
+/** Whether a retry may succeed. */
 function isTransient(error: unknown): boolean {
-    return error instanceof ApiError && error.status >= 500 && error.status !== 501;
+    return error instanceof ApiError && (error.status === 0 || error.status >= 429) && !isUnsupported(error);
 }
 
 /**
  * Loads a path once, and again whenever `trigger` changes. Use it for endpoints that do not support blocking queries or
  * whose responses are too large for them. Requests are at least `seconds` apart, and the first waits `delay`
- * milliseconds. Returns undefined on error, so the page omits the data.
+ * milliseconds. Returns undefined on error; see `useOptional`.
  */
 export function useFetched<T>(path: string | undefined, trigger: unknown, seconds = 1, delay = 0): T | undefined {
-    return useFetchedOrError<T>(path, trigger, seconds, delay).value;
+    return useOptional(useFetchedOrError<T>(path, trigger, seconds, delay));
 }
 
 /** Like `useFetched`, for data that a page cannot do without. */
@@ -41,7 +42,7 @@ export function useFetchedOrError<T>(path: string | undefined, trigger: unknown,
         const next: ThrottledTask = new ThrottledTask(
             (signal) =>
                 whenShown(signal)
-                    .then(() => read<T>(path, { signal }))
+                    .then(() => withTimeout((inner) => read<T>(path, { signal: inner }), TIMEOUT_SECONDS, signal))
                     .then(
                         ({ value }) => setState({ key, live: { value, error: undefined } }),
                         (error) => {

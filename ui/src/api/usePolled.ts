@@ -10,9 +10,12 @@ const TIMEOUT_SECONDS = 30;
 /**
  * Loads a path every few seconds, for endpoints without blocking queries. Does nothing if the path is undefined. Reloads
  * when an outage begins or ends, and keeps the last value during it.
+ *
+ * @param query the body of a read that is sent with POST
  */
-export function usePolled<T>(path: string | undefined, seconds: number): Live<T> {
-    const key = `${useSession()?.accessor} ${path}`;
+export function usePolled<T>(path: string | undefined, seconds: number, query?: unknown): Live<T> {
+    const body = JSON.stringify(query) as string | undefined;
+    const key = `${useSession()?.accessor} ${path} ${body}`;
     const [state, setState] = useState<{ key: string; live: Live<T> }>();
     const hasOutage = useOutage() !== undefined;
     useEffect(() => {
@@ -20,7 +23,8 @@ export function usePolled<T>(path: string | undefined, seconds: number): Live<T>
             return undefined;
         }
         const end = new AbortController();
-        const load = async (signal: AbortSignal) => (await read<T>(path, { signal })).value;
+        const call = body === undefined ? {} : ({ method: 'POST', body, isRead: true } as const);
+        const load = async (signal: AbortSignal) => (await read<T>(path, { ...call, signal })).value;
         void poll(
             (signal) => withTimeout(load, TIMEOUT_SECONDS, signal),
             (live) => {
@@ -32,6 +36,6 @@ export function usePolled<T>(path: string | undefined, seconds: number): Live<T>
             end.signal,
         );
         return () => end.abort();
-    }, [path, key, seconds, hasOutage]);
+    }, [path, body, key, seconds, hasOutage]);
     return state?.key === key ? state.live : NOTHING;
 }

@@ -108,7 +108,7 @@ function Box({ onClose }: { onClose: () => void }): JSX.Element {
         }
     };
     return (
-        <Dialog title="Search" onClose={onClose} wide>
+        <Dialog title="Search" onClose={onClose} wide hasNoDraft>
             <div class="finder">
                 <input
                     class="input"

@@ -68,7 +68,7 @@ export function Shortcuts(): JSX.Element | null {
         return null;
     }
     return (
-        <Dialog title="Keyboard shortcuts" onClose={() => setOpen(false)}>
+        <Dialog title="Keyboard shortcuts" onClose={() => setOpen(false)} hasNoDraft>
             <ShortcutList />
         </Dialog>
     );

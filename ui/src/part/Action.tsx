@@ -9,7 +9,8 @@ interface ActionProps {
     readonly needs: Needs;
     /** Makes the action a link to a path relative to the current datacenter. */
     readonly to?: string;
-    readonly onClick?: () => void;
+    /** If this returns a promise, further clicks are ignored until it settles. */
+    readonly onClick?: () => unknown;
     readonly type?: 'button' | 'submit';
     readonly class?: string;
     readonly title?: string;
@@ -42,7 +43,7 @@ interface ActionButtonProps {
     readonly classes: string;
     readonly title: string | undefined;
     readonly disabled: boolean;
-    readonly onClick: (() => void) | undefined;
+    readonly onClick: (() => unknown) | undefined;
     readonly children: ComponentChildren;
 }
 
@@ -68,9 +69,23 @@ function ActionButton({ denial, type, classes, title, disabled, onClick, childre
             window.addEventListener('scroll', hide, { once: true, capture: true });
         }
     };
+    const isRunning = useRef(false);
+    const click = async (event: MouseEvent) => {
+        // The action may be over before the second click of a double click.
+        if (isRunning.current || event.detail > 1) {
+            event.preventDefault();
+            return;
+        }
+        isRunning.current = true;
+        try {
+            await onClick?.();
+        } finally {
+            isRunning.current = false;
+        }
+    };
     if (denial === undefined) {
         return (
-            <button type={type} class={classes} title={title} disabled={disabled} onClick={onClick}>
+            <button type={type} class={classes} title={title} disabled={disabled} onClick={click}>
                 {children}
             </button>
         );

@@ -1,4 +1,6 @@
 import type { ComponentChildren, JSX } from 'preact';
+import { UnknownOutcome } from '../api/client';
+import { useHoldsDraft } from '../api/drafts';
 import { toWrite, toWriteAny } from '../session/permissions';
 import { useDenial } from '../session/usePermission';
 import { Action } from './Action';
@@ -37,12 +39,18 @@ export function EditForm(props: EditFormProps): JSX.Element {
     const mayWrite = useDenial(needs) === undefined || isSegmentEntered;
     const { run, error, isBusy, forget } = useSubmit();
     useUnsaved(isChanged && !isBusy);
+    useHoldsDraft(isBusy);
+    // After a lost response, the page's query shows whether the save was applied.
+    const isUnknown = error instanceof UnknownOutcome;
+    const news = isUnknown
+        ? `This ${what} has changed, probably by your last save.`
+        : `Someone else changed this ${what} while you were editing.`;
     const save = async () => {
         const isConfirmed =
             !isOutdated ||
             (await confirm({
                 title: 'Overwrite the other changes?',
-                text: `Someone else changed this ${what} while you were editing. Saving will overwrite their changes.`,
+                text: `${news} Saving will overwrite those changes.`,
                 action: 'Overwrite',
                 danger: true,
             }));
@@ -66,10 +74,10 @@ export function EditForm(props: EditFormProps): JSX.Element {
                 {children}
             </fieldset>
             {!mayWrite && <Missing resource={resource} segment={segment} access="write" what={`edit this ${what}`} />}
-            <FormError error={error} />
+            {(isChanged || !isUnknown) && <FormError error={error} />}
             {isOutdated && (
                 <p class="edit-form-news" role="status">
-                    Someone else changed this {what} while you were editing.
+                    {news}
                 </p>
             )}
             <footer class="row no-print">

@@ -1,5 +1,6 @@
 import type { ComponentChildren, JSX } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useHoldsDraft } from '../api/drafts';
 import { Icon } from './Icon';
 import './dialogs.css';
 
@@ -8,6 +9,8 @@ interface DialogProps {
     readonly onClose: () => void;
     readonly children: ComponentChildren;
     readonly wide?: boolean;
+    /** Whether the dialog has nothing that must outlive a change of the token. */
+    readonly hasNoDraft?: boolean;
 }
 
 /** The field to focus initially. If there is none, the browser chooses. */
@@ -17,8 +20,9 @@ const FIELD = 'textarea, input:not([type="radio"], [type="checkbox"], [hidden])'
  * A modal dialog that initially focuses its `data-focus` element. Escape or an outside click closes it and restores the
  * focus.
  */
-export function Dialog({ title, onClose, children, wide = false }: DialogProps): JSX.Element {
+export function Dialog({ title, onClose, children, wide = false, hasNoDraft = false }: DialogProps): JSX.Element {
     const element = useRef<HTMLDialogElement>(null);
+    useHoldsDraft(!hasNoDraft);
     // A plain effect would run after the next paint, and keys typed until then would go to the page behind.
     useLayoutEffect(() => {
         const dialog = element.current;
@@ -40,6 +44,14 @@ export function Dialog({ title, onClose, children, wide = false }: DialogProps):
             onCancel={(event) => {
                 event.preventDefault();
                 onClose();
+            }}
+            onClickCapture={(event) => {
+                // The second click of a double click was aimed at the button that opened this dialog or step.
+                const target = event.target as Element;
+                if (event.detail > 1 && (target === element.current || target.closest('header, .dialog-foot'))) {
+                    event.preventDefault();
+                    event.stopImmediatePropagation();
+                }
             }}
             onClick={(event) => event.target === element.current && onClose()}
         >
@@ -97,7 +109,7 @@ export function Confirmations(): JSX.Element | null {
         return null;
     }
     return (
-        <Dialog title={pending.title} onClose={() => pending.respond(false)}>
+        <Dialog title={pending.title} onClose={() => pending.respond(false)} hasNoDraft>
             <div class="text">{pending.text}</div>
             <footer class="row dialog-foot">
                 <button type="button" class="button" onClick={() => pending.respond(false)}>

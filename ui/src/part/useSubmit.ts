@@ -1,11 +1,11 @@
-import { useCallback, useState } from 'preact/hooks';
+import { useCallback, useRef, useState } from 'preact/hooks';
 
 /** The state of a form submission. */
 export interface Submission {
     readonly isBusy: boolean;
     /** The error from the last attempt. */
     readonly error: unknown;
-    /** Runs the submission. Returns whether it succeeded. */
+    /** Runs the submission, unless one is still running. Returns whether it succeeded. */
     readonly run: (work: () => Promise<unknown>) => Promise<boolean>;
     /** Clears the error once it no longer applies. */
     readonly forget: () => void;
@@ -18,7 +18,13 @@ export interface Submission {
 export function useSubmit(): Submission {
     const [isBusy, setBusy] = useState(false);
     const [error, setError] = useState<unknown>(undefined);
+    // A second event can arrive before the render that disables the button.
+    const isRunning = useRef(false);
     const run = useCallback(async (work: () => Promise<unknown>) => {
+        if (isRunning.current) {
+            return false;
+        }
+        isRunning.current = true;
         setBusy(true);
         setError(undefined);
         try {
@@ -28,6 +34,7 @@ export function useSubmit(): Submission {
             setError(reason);
             return false;
         } finally {
+            isRunning.current = false;
             setBusy(false);
         }
     }, []);

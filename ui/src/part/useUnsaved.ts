@@ -1,4 +1,5 @@
 import { useCallback, useLayoutEffect, useRef } from 'preact/hooks';
+import { useHoldsDraft } from '../api/drafts';
 import { guardPage } from '../route/router';
 import { confirm } from './dialogs';
 
@@ -7,6 +8,7 @@ import { confirm } from './dialogs';
  * that navigate after saving.
  */
 export function useUnsaved(isUnsaved: boolean): () => void {
+    useHoldsDraft(isUnsaved);
     const end = useRef<(() => void) | undefined>(undefined);
     const release = useCallback(() => {
         end.current?.();

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import { useState } from 'preact/hooks';
+import { useLayoutEffect, useState } from 'preact/hooks';
 import { Dialog } from '../part/dialogs';
 import { notify } from '../part/notices';
 import { Segments } from '../part/Segments';
@@ -11,7 +11,7 @@ import { LoginByToken } from './LoginByToken';
 import { type LoginMode, useLoginMode } from './loginMode';
 import { NewSecret } from './NewSecret';
 import { OidcButtons } from './OidcButtons';
-import { type Session, setSession } from './token';
+import { type Session, session, setSession, TOKEN_CHANGED } from './token';
 
 /** Hosts the login dialog and the dialog for new secrets. Render it once. */
 export function Login(): JSX.Element {
@@ -37,13 +37,20 @@ function LoginDialog({ first, onClose }: { first: LoginMode; onClose: () => void
     const [mode, setMode] = useState(first);
     const [isKept, setKept] = useState(false);
     const Form = FORMS[mode];
-    const enter = (session: Session) => {
-        setSession(session, isKept);
-        notify(`Logged in as ${visible(session.name || session.accessor)}.`);
+    // A login in another window also ends this one.
+    useLayoutEffect(() => {
+        const before = session()?.secret;
+        const check = () => mode !== 'first' && ![before, undefined].includes(session()?.secret) && onClose();
+        window.addEventListener(TOKEN_CHANGED, check);
+        return () => window.removeEventListener(TOKEN_CHANGED, check);
+    }, [mode, onClose]);
+    const enter = (next: Session) => {
+        setSession(next, isKept);
+        notify(`Logged in as ${visible(next.name || next.accessor)}.`);
         onClose();
     };
     return (
-        <Dialog title="Log in" onClose={onClose}>
+        <Dialog title="Log in" onClose={onClose} hasNoDraft>
             <OidcButtons datacenter={datacenter} isKept={isKept} />
             <Segments label="Login method" options={MODES} value={mode} onChoose={setMode} />
             <Form datacenter={datacenter} onEnter={enter}>

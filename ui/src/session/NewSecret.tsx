@@ -32,7 +32,7 @@ export function NewSecret(): JSX.Element | null {
     }
     const close = () => setToken(undefined);
     return (
-        <Dialog title="Token created" onClose={close}>
+        <Dialog title="Token created" onClose={close} hasNoDraft>
             {token.Description && <p class="text">{token.Description}</p>}
             <label class="field">
                 <span class="name">Secret</span>

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { read, withQuery } from '../api/client';
+import { type ApiError, isUnsupported, read, withQuery } from '../api/client';
 import { FormError } from '../part/FormError';
 import { useSubmit } from '../part/useSubmit';
 import { Visible } from '../part/Visible';
@@ -9,12 +9,13 @@ import { labelOf, type OidcMethod, startLogin } from './oidc';
 /** A login button for each OIDC auth method. */
 export function OidcButtons({ datacenter, isKept }: { datacenter: string; isKept: boolean }): JSX.Element {
     const [methods, setMethods] = useState<readonly OidcMethod[]>([]);
+    const [failure, setFailure] = useState<ApiError>();
     const { run, error, isBusy } = useSubmit();
     useEffect(() => {
-        // The current token may have expired, so do not send it. Older servers lack the route.
+        // The current token may have expired, so do not send it.
         read<readonly OidcMethod[]>(withQuery('/v1/praetor/oidc-methods', { dc: datacenter }), { token: '' }).then(
             ({ value }) => setMethods(value),
-            () => setMethods([]),
+            (cause: ApiError) => setFailure(isUnsupported(cause) || cause.isDenied ? undefined : cause),
         );
     }, [datacenter]);
     return (
@@ -32,7 +33,9 @@ export function OidcButtons({ datacenter, isKept }: { datacenter: string; isKept
                     </span>
                 </button>
             ))}
-            <FormError error={error} />
+            <FormError
+                error={error ?? (failure && `Failed to load the single sign-on providers: ${failure.message}`)}
+            />
         </>
     );
 }

@@ -16,7 +16,12 @@ export function OidcCallback(): JSX.Element {
         const response = new URLSearchParams(window.location.search);
         // Keep the authorization code out of the browser history.
         navigate(CALLBACK_PATH, true);
-        void run(() => finishLogin(pending, response)).then((isDone) => isDone && navigate(returnTo, true));
+        void run(() => finishLogin(pending, response)).then((isDone) => {
+            if (isDone) {
+                navigate(returnTo, true);
+                pending?.hasOwnWindow && window.close();
+            }
+        });
     }, [pending, returnTo, run]);
     return (
         <main class="page">

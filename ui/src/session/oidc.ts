@@ -1,5 +1,6 @@
 import type { Token } from '../api/acl';
 import { read, withQuery } from '../api/client';
+import { hasDraft } from '../api/drafts';
 import { basePath } from '../settings';
 import { setSession } from './token';
 
@@ -18,6 +19,8 @@ export interface PendingLogin {
     readonly isKept: boolean;
     /** The URL of the page that started the login. A path alone could name another host, as `//host/` does. */
     readonly returnTo: string;
+    /** Whether the login has a window of its own, which passes the token to the others and closes. */
+    readonly hasOwnWindow: boolean;
 }
 
 const KEY = 'praetor-oidc-login';
@@ -27,7 +30,7 @@ export const CALLBACK_PATH = `${basePath}oidc/callback`;
 
 export const labelOf = (method: OidcMethod) => method.DisplayName || method.Name;
 
-/** Sends the browser to the provider's login page. */
+/** Sends the browser to the provider's login page, in a new window if leaving this page would lose a draft. */
 export async function startLogin(method: OidcMethod, datacenter: string, isKept: boolean): Promise<void> {
     const { origin, href } = window.location;
     // crypto.randomUUID is not available over plain HTTP.
@@ -38,9 +41,28 @@ export async function startLogin(method: OidcMethod, datacenter: string, isKept:
         token: '',
     });
     const state = new URL(value.AuthURL).searchParams.get('state') ?? '';
-    const pending: PendingLogin = { method, datacenter, nonce, state, isKept, returnTo: href };
+    const pending: PendingLogin = {
+        method,
+        datacenter,
+        nonce,
+        state,
+        isKept,
+        returnTo: href,
+        hasOwnWindow: hasDraft(),
+    };
     sessionStorage.setItem(KEY, JSON.stringify(pending));
-    window.location.assign(value.AuthURL);
+    if (!pending.hasOwnWindow) {
+        window.location.assign(value.AuthURL);
+        return;
+    }
+    // The new window starts with a copy of this one's session storage.
+    const opened = window.open();
+    sessionStorage.removeItem(KEY);
+    if (opened === null) {
+        throw new Error('The browser blocked the login window. Allow pop-ups for this site, and try again.');
+    }
+    opened.opener = null;
+    opened.location.assign(value.AuthURL);
 }
 
 /** Removes and returns the pending login. A state works only once. */

@@ -36,7 +36,7 @@ export function useDenial(needs: Needs): string | undefined {
 /** @param ifUnknown the result if the check fails */
 function useAllowed(needs: Needs, ifUnknown: boolean): boolean | undefined {
     const decisions = useDecisions(needs);
-    // Consul servers and earlier releases also reject `write-any`.
+    // Consul agents also reject `write-any`.
     return decisions instanceof Error ? ifUnknown : needs.length === 0 || decisions?.includes(true);
 }
 

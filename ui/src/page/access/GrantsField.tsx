@@ -1,6 +1,7 @@
 import type { JSX } from 'preact';
 import { useLayoutEffect, useState } from 'preact/hooks';
 import { Icon } from '../../part/Icon';
+import { useKept } from '../../part/useKept';
 import { pathOf } from '../../route/address';
 import { Link } from '../../route/router';
 import { usePermission } from '../../session/usePermission';
@@ -17,7 +18,8 @@ interface GrantsFieldProps {
 
 /** Edits the permissions of a token or role, one per line. */
 export function GrantsField({ grants, onChange, kinds }: GrantsFieldProps): JSX.Element {
-    const mayWrite = usePermission('acl', 'write', true) === true;
+    // The input row keeps its text while another token's permission is being checked.
+    const mayWrite = useKept(usePermission('acl', 'write', true), false) === true;
     // The permission in the input row is already among the grants, so that saving includes it, but is not listed yet.
     const [typed, setTyped] = useState<Grant | undefined>(undefined);
     const listed = grants.filter((each) => typed === undefined || !isSameGrant(each, typed));
@@ -66,7 +68,9 @@ export function GrantsField({ grants, onChange, kinds }: GrantsFieldProps): JSX.
                 </ul>
             )}
             {listed.length === 0 && <p class="soft">None yet.</p>}
-            {mayWrite && <AddGrant key={discards} kinds={kinds} onType={type} onAdd={() => setTyped(undefined)} />}
+            {(mayWrite || typed) && (
+                <AddGrant key={discards} kinds={kinds} onType={type} onAdd={() => setTyped(undefined)} />
+            )}
         </fieldset>
     );
 }

@@ -20,10 +20,19 @@ interface State<T> {
     readonly value: T;
 }
 
+const text = (value: unknown) => JSON.stringify(Array.isArray(value) && value.length === 0 ? null : (value ?? null));
+
+/** Returns the edited fields that another version lacks. After a save whose response was lost, it has them all. */
+function edits<T extends object>({ base, value }: State<T>, other: T | undefined): readonly (keyof T)[] {
+    return (Object.keys(value) as (keyof T)[]).filter(
+        (field) => text(value[field]) !== text(base[field]) && text(value[field]) !== text((other ?? base)[field]),
+    );
+}
+
 /** Tracks edits to an object that others may change concurrently. */
 export function useDraft<T extends Versioned>(current: T | undefined): Draft<T> {
     const [state, setState] = useState<State<T> | undefined>(undefined);
-    const isChanged = state !== undefined && JSON.stringify(state.value) !== JSON.stringify(state.base);
+    const isChanged = state !== undefined && edits(state, current).length > 0;
     const isNewer = state === undefined || (current !== undefined && current.ModifyIndex > state.base.ModifyIndex);
     const shown = isChanged || !isNewer ? state?.value : current;
     const change = useCallback(

@@ -93,10 +93,9 @@ export function MaintenanceDialog({ target, enable, instances, isFiltered, onClo
 
     const submit = (event: Event) => {
         event.preventDefault();
-        const result = setMaintenance(target, enable, reason.trim());
-        pending.current = result;
         void run(async () => {
-            const note = await result.finally(() => {
+            pending.current = setMaintenance(target, enable, reason.trim());
+            const note = await pending.current.finally(() => {
                 pending.current = undefined;
             });
             if (!isOpen.current) {

@@ -48,7 +48,7 @@ function Remove({ target, needs, name, text, action, reading, then }: RemoveProp
         go(then, true);
     };
     return (
-        <Action needs={needs} class="button danger" onClick={() => void attempt(work)}>
+        <Action needs={needs} class="button danger" onClick={() => attempt(work)}>
             <Icon name="trash" size={15} />
             Remove
         </Action>

@@ -84,7 +84,7 @@ function columnsOf(dc: string): readonly Column<Session>[] {
             width: '88px',
             onPhone: true,
             cell: (session) => (
-                <Action needs={toWrite('session', session.Node)} onClick={() => void end(session, dc)}>
+                <Action needs={toWrite('session', session.Node)} onClick={() => end(session, dc)}>
                     Destroy
                     <span class="visually-hidden"> session {session.Name || session.ID}</span>
                 </Action>
