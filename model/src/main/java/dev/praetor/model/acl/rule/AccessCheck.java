@@ -1,10 +1,14 @@
 package dev.praetor.model.acl.rule;
 
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+
 /**
  * A permission to check.
  *
  * @param name see {@link Authorizer#allows}
- * @param tree whether the check covers all keys under the name, as for a recursive delete
+ * @param tree whether the check covers the keys under the name. Writing needs all of them, as for a recursive delete, and
+ *     reading needs one, as for a listing
  */
 public record AccessCheck(Resource resource, Access access, String name, boolean tree) {
 
@@ -30,7 +34,22 @@ public record AccessCheck(Resource resource, Access access, String name, boolean
                 "Invalid access level for " + request.resource() + " resource: " + request.access());
     }
 
+    /** Returns the check that a listing amounts to when it needs no permission and only omits unreadable keys. */
+    public AccessCheck withoutListPolicy() {
+        return access == Access.LIST ? new AccessCheck(resource, Access.READ, name, true) : this;
+    }
+
     public boolean isAllowedBy(Authorizer authorizer) {
-        return tree ? authorizer.allowsKeyTree(name) : authorizer.allows(resource, access, name);
+        if (!tree) {
+            return authorizer.allows(resource, access, name);
+        }
+        if (access == Access.WRITE) {
+            return authorizer.allowsKeyTree(name);
+        }
+        byte[] prefix = name.getBytes(StandardCharsets.UTF_8);
+        byte[] first = authorizer.allowedNames(resource, access).firstAllowed(prefix);
+        return first != null
+                && first.length >= prefix.length
+                && Arrays.equals(first, 0, prefix.length, prefix, 0, prefix.length);
     }
 }

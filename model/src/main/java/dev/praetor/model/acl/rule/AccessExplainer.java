@@ -100,9 +100,8 @@ public final class AccessExplainer {
             return nearest(all.stream(), check.name());
         }
         String prefix = wildcard ? "" : check.name();
-        // Reading wildcard intentions needs access to just one name. Every other check needs all names, so one denial
-        // is enough to deny it.
-        boolean oneIsEnough = allowed == (wildcard && check.access() == Access.READ);
+        // Reading needs access to just one name. Writing needs all names, so one denial is enough to deny it.
+        boolean oneIsEnough = allowed == (check.access() == Access.READ);
         return all.stream()
                 .filter(each -> oneIsEnough
                         && each.rule().name().startsWith(prefix)
@@ -141,10 +140,12 @@ public final class AccessExplainer {
         return found.values();
     }
 
+    /** A more specific rule overrides the others, so a candidate can also revoke a permission. */
     private String missingRule(AccessCheck check) {
         for (String candidate : RuleText.candidates(check)) {
             try {
-                if (check.isAllowedBy(authorizerWith(RuleSet.parse(candidate)))) {
+                Authorizer extended = authorizerWith(RuleSet.parse(candidate));
+                if (check.isAllowedBy(extended) && authorizer.isWithin(extended)) {
                     return candidate;
                 }
             } catch (RulesException unwritable) {

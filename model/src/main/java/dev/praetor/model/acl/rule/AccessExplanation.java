@@ -6,7 +6,7 @@ package dev.praetor.model.acl.rule;
  * @param policy the policy with the deciding rule; empty if no rule matches
  * @param rule the deciding rule in policy syntax, or empty
  * @param level the level that rule grants, such as {@code read}, or empty
- * @param missing the narrowest additional rule that would allow the access; empty if it is already allowed, or if an
- *     explicit deny for this name blocks it
+ * @param missing the narrowest additional rule that would allow the access and revoke no other; empty if it is already
+ *     allowed, or if there is no such rule
  */
 public record AccessExplanation(boolean allowed, String policy, String rule, String level, String missing) {}

@@ -1,6 +1,7 @@
 package dev.praetor.model.acl.rule;
 
 import dev.praetor.base.go.GoQuote;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Formats rules in policy syntax. Pure. */
@@ -54,27 +55,29 @@ final class RuleText {
         };
     }
 
-    /** Returns rules that might allow the access, narrowest first. For a key folder, the prefix rule comes first. */
+    /**
+     * Returns rules that might allow the access, narrowest first. For a key folder, the prefix rule comes first. A service
+     * rule replaces both levels that a shorter prefix gave the service, so it comes with each pair of levels.
+     */
     static List<String> candidates(AccessCheck check) {
         String level = check.access().text();
         if (!hasNames(check.resource())) {
             return List.of(text(check.resource(), true, "", level, ""));
         }
-        if (check.resource() == Resource.INTENTION) {
-            boolean all = check.name().equals(ALL);
-            return List.of(text(
-                    Resource.SERVICE,
-                    all,
-                    all ? "" : check.name(),
-                    "read",
-                    check.access() == Access.READ ? "" : level));
+        boolean all = check.resource() == Resource.INTENTION && check.name().equals(ALL);
+        String name = all ? "" : check.name();
+        boolean directory = check.tree() || check.access() == Access.LIST || name.isEmpty() || name.endsWith("/");
+        List<String> candidates = new ArrayList<>();
+        for (boolean isPrefix : directory ? List.of(true, false) : List.of(false)) {
+            if (check.resource() == Resource.SERVICE || check.resource() == Resource.INTENTION) {
+                for (String intentions : List.of("", "write")) {
+                    candidates.add(text(Resource.SERVICE, isPrefix, name, "read", intentions));
+                    candidates.add(text(Resource.SERVICE, isPrefix, name, "write", intentions));
+                }
+            } else {
+                candidates.add(text(check.resource(), isPrefix, name, level, ""));
+            }
         }
-        String exact = text(check.resource(), false, check.name(), level, "");
-        String prefix = text(check.resource(), true, check.name(), level, "");
-        boolean directory = check.tree()
-                || check.access() == Access.LIST
-                || check.name().isEmpty()
-                || check.name().endsWith("/");
-        return directory ? List.of(prefix, exact) : List.of(exact);
+        return List.copyOf(candidates);
     }
 }

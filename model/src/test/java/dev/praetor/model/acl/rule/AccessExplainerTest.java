@@ -39,6 +39,7 @@ class AccessExplainerTest {
         }
         for (String name : List.of("", "a", "aé")) {
             requests.add(new AccessCheck(Resource.KEY, Access.WRITE, name, true));
+            requests.add(new AccessCheck(Resource.KEY, Access.READ, name, true));
         }
         return requests;
     }
@@ -68,9 +69,9 @@ class AccessExplainerTest {
                 assertThat(request.isAllowedBy(authorizer(List.of(), explanation.rule(), byDefault)))
                         .as(description)
                         .isEqualTo(allowed);
-                boolean helps =
-                        request.isAllowedBy(authorizer(policies, explanation.missing(), naive.allowByDefault()));
-                assertThat(helps)
+                Authorizer extended = authorizer(policies, explanation.missing(), naive.allowByDefault());
+                assertThat(authorizer.isWithin(extended)).as(description).isTrue();
+                assertThat(request.isAllowedBy(extended))
                         .as(description)
                         .isEqualTo(allowed || !explanation.missing().isEmpty());
             }

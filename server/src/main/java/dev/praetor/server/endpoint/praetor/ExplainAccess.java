@@ -30,6 +30,9 @@ import org.jspecify.annotations.Nullable;
 /** Explains which rule allows or denies a token's access, and which rule is missing. */
 public final class ExplainAccess implements ServiceMethod<ExplainAccessRequest, List<ExplainedAccess>> {
 
+    private static final String LISTING =
+            " A listing returns the keys that the token can read, because acl.enable_key_list_policy is off.";
+
     private final Watches watches;
     private final AclSettings settings;
     private final Clock clock;
@@ -62,21 +65,21 @@ public final class ExplainAccess implements ServiceMethod<ExplainAccessRequest, 
                 request.options());
     }
 
-    private static ExplainedAccess explain(
-            ACLAuthorizationRequest requested, Function<AccessCheck, AccessReason> reasons) {
+    private ExplainedAccess explain(ACLAuthorizationRequest requested, Function<AccessCheck, AccessReason> reasons) {
         AccessCheck request;
         try {
             request = AccessCheck.of(requested);
         } catch (IllegalArgumentException e) {
             throw new RpcException(String.valueOf(e.getMessage()));
         }
-        AccessReason reason = reasons.apply(request);
+        AccessCheck enforced = settings.keyList() ? request : request.withoutListPolicy();
+        AccessReason reason = reasons.apply(enforced);
         return new ExplainedAccess(
                 requested.resource(),
                 requested.segment(),
                 requested.access(),
                 reason.allowed(),
-                reason.sentence(),
+                reason.sentence() + (settings.enabled() && !enforced.equals(request) ? LISTING : ""),
                 reason.policy(),
                 reason.rule(),
                 reason.missing());
