@@ -1,5 +1,8 @@
 package dev.praetor.model.intention;
 
+import dev.praetor.base.Lists;
+import dev.praetor.base.go.GoQuote;
+import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.config.intention.IntentionJWTRequirement;
 import dev.praetor.model.config.intention.IntentionPermission;
 import dev.praetor.model.config.intention.ServiceIntentionsConfigEntry;
@@ -8,6 +11,10 @@ import dev.praetor.model.wire.GoTime;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Derives intentions and connection decisions from config entries (semantics.md rows 12.6 and 12.7). */
@@ -56,7 +63,7 @@ public final class Intentions {
                 .action(source.action())
                 .permissions(source.permissions())
                 .jwt(entry.jwt())
-                .meta(named ? entry.meta() : source.legacyMeta())
+                .meta(meta(entry, source))
                 .precedence(source.precedence())
                 .createdAt(orZero(source.legacyCreateTime()))
                 .updatedAt(orZero(source.legacyUpdateTime()))
@@ -67,6 +74,34 @@ public final class Intentions {
                 : IntentionBuilder.from(intention)
                         .hash(IntentionHash.of(intention))
                         .build();
+    }
+
+    /** Returns an intention's own metadata, which outlives its ID, or else that of its entry. */
+    public static @Nullable Map<String, String> meta(ServiceIntentionsConfigEntry entry, SourceIntention source) {
+        Map<String, String> own = source.legacyMeta();
+        return source.legacyId().isEmpty() && (own == null || own.isEmpty()) ? entry.meta() : own;
+    }
+
+    /**
+     * Returns an error if an entry adds a name with leading or trailing whitespace, or else an empty string. Such a name
+     * looks like a service's, but a deny for it denies nothing.
+     */
+    public static String paddedNameError(ServiceIntentionsConfigEntry entry, @Nullable ConfigEntry stored) {
+        Set<String> kept = stored instanceof ServiceIntentionsConfigEntry old
+                ? paddedNames(old).collect(Collectors.toSet())
+                : Set.of();
+        return paddedNames(entry)
+                .filter(name -> !kept.contains(name))
+                .map(name -> "The service name " + GoQuote.quote(name) + " must not start or end with whitespace")
+                .findFirst()
+                .orElse("");
+    }
+
+    private static Stream<String> paddedNames(ServiceIntentionsConfigEntry entry) {
+        return Stream.concat(
+                        Stream.of(entry.name()),
+                        Lists.orEmpty(entry.sources()).stream().map(SourceIntention::name))
+                .filter(name -> !name.equals(name.strip()));
     }
 
     private static Instant orZero(@Nullable Instant time) {

@@ -18,9 +18,6 @@ import dev.praetor.model.acl.ACLPolicySetRequest;
 import dev.praetor.model.config.ConfigEntryRequest;
 import dev.praetor.model.config.batch.ConfigBatchRequest;
 import dev.praetor.model.config.entry.ConfigEntry;
-import dev.praetor.model.config.intention.ServiceIntentionsConfigEntry;
-import dev.praetor.model.config.intention.ServiceIntentionsConfigEntryBuilder;
-import dev.praetor.model.config.intention.SourceIntentionBuilder;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.protocol.AclMethods;
 import dev.praetor.protocol.ConfigMethods;
@@ -71,7 +68,7 @@ final class WriteBackTest {
             ArchiveReader.read(archive, state -> proposals.restore("test", state));
 
             assertThat(entries(server)).isNotEmpty().allSatisfy(entry -> {
-                assertThat(server.call(ConfigMethods.APPLY, ConfigBatchRequest.upsert(withoutLegacyIds(entry))))
+                assertThat(server.call(ConfigMethods.APPLY, ConfigBatchRequest.upsert(entry)))
                         .isTrue();
                 // The endpoint keeps an unchanged entry out of the log.
                 assertThat(propose(server, MessageType.CONFIG_ENTRY, ConfigBatchRequest.upsert(entry))
@@ -88,22 +85,6 @@ final class WriteBackTest {
             }
             assertThat(entries(server)).isEmpty();
         }
-    }
-
-    /** Consul rejects these fields too. */
-    private static ConfigEntry withoutLegacyIds(ConfigEntry entry) {
-        return entry instanceof ServiceIntentionsConfigEntry intentions
-                ? ServiceIntentionsConfigEntryBuilder.from(intentions)
-                        .sources(intentions.sources().stream()
-                                .map(source -> SourceIntentionBuilder.from(source)
-                                        .legacyId("")
-                                        .legacyMeta(null)
-                                        .legacyCreateTime(null)
-                                        .legacyUpdateTime(null)
-                                        .build())
-                                .toList())
-                        .build()
-                : entry;
     }
 
     /** Omits the kind that only the leader writes. */

@@ -49,7 +49,7 @@ record IntentionDecisions(StateReader state, boolean defaultAllow) {
     }
 
     private IntentionDecision decision(ServiceIntentionsConfigEntry entry, SourceIntention source, boolean exact) {
-        Map<String, String> meta = source.legacyId().isEmpty() ? entry.meta() : source.legacyMeta();
+        Map<String, String> meta = Intentions.meta(entry, source);
         return new IntentionDecision(
                 source.action().equals(Intention.ALLOW),
                 source.permissions() != null && !source.permissions().isEmpty(),

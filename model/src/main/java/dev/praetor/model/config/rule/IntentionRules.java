@@ -27,8 +27,8 @@ final class IntentionRules {
     private IntentionRules() {}
 
     /**
-     * @param withIds whether the entry was written through the legacy API, where each source has its own ID, timestamps
-     *     and metadata
+     * @param withIds whether the entry was written through the legacy API, where each source has its own ID and
+     *     timestamps
      */
     static ServiceIntentionsConfigEntry validate(ServiceIntentionsConfigEntry input, boolean withIds) {
         EntryValidation.require(!input.name().isEmpty(), "Name is required");
@@ -45,7 +45,7 @@ final class IntentionRules {
         for (int index = 0; index < sources.size(); index++) {
             SourceIntention source = sources.get(index);
             String location = "Sources[" + index + "]";
-            require(location, source, input.name().equals(EntryValidation.ALL), withIds);
+            require(location, source, input.name().equals(EntryValidation.ALL));
             String peer = source.peer().isEmpty() ? "" : "peer(" + GoQuote.quote(source.peer()) + ") ";
             EntryValidation.require(
                     seen.add(List.of(source.peer(), source.name())),
@@ -100,7 +100,7 @@ final class IntentionRules {
         }
     }
 
-    private static void require(String location, SourceIntention source, boolean wildcardDestination, boolean withIds) {
+    private static void require(String location, SourceIntention source, boolean wildcardDestination) {
         List<IntentionPermission> permissions = orEmpty(source.permissions());
         EntryValidation.require(!source.name().isEmpty(), location + ".Name is required");
         EntryValidation.require(
@@ -112,9 +112,9 @@ final class IntentionRules {
         EntryValidation.require(
                 EntryValidation.utf8Length(source.description()) <= EntryValidation.META_VALUE_BYTES,
                 location + ".Description exceeds maximum length " + EntryValidation.META_VALUE_BYTES);
-        EntryValidation.require(
-                withIds || source.legacyMeta() == null || source.legacyMeta().isEmpty(),
-                location + ".LegacyMeta must be omitted");
+        EntryValidation.requireNoErrors(EntryValidation.metaErrors(source.legacyMeta()).stream()
+                .map(error -> location + ".LegacyMeta: " + error)
+                .toList());
         if (permissions.isEmpty()) {
             EntryValidation.require(
                     ACTIONS.contains(source.action()), location + ".Action must be set to 'allow' or 'deny'");

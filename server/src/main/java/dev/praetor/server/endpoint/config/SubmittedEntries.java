@@ -5,6 +5,7 @@ import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.config.entry.ServiceConfigEntry;
 import dev.praetor.model.config.intention.ServiceIntentionsConfigEntry;
 import dev.praetor.model.config.rule.PermissionCheck;
+import dev.praetor.model.intention.Intentions;
 import dev.praetor.server.module.ProxySettingsValidator;
 import dev.praetor.state.config.ConfigTables;
 import dev.praetor.state.table.StateReader;
@@ -36,7 +37,8 @@ public final class SubmittedEntries {
     private static String addedMistakes(
             ConfigEntry entry, @Nullable ConfigEntry stored, ProxySettingsValidator validator) {
         Stream<String> own = switch (entry) {
-            case ServiceIntentionsConfigEntry intentions -> Stream.of(PermissionCheck.error(intentions, stored));
+            case ServiceIntentionsConfigEntry intentions ->
+                Stream.of(Intentions.paddedNameError(intentions, stored), PermissionCheck.error(intentions, stored));
             case ServiceConfigEntry _ -> Stream.of(ServicePolicy.error(changedMeta(entry, stored)));
             default -> Stream.empty();
         };

@@ -9,6 +9,7 @@ import dev.praetor.model.config.intention.ServiceIntentionsConfigEntry;
 import dev.praetor.model.config.rule.EntryException;
 import dev.praetor.model.config.rule.EntryRules;
 import dev.praetor.model.error.ErrorCode;
+import dev.praetor.model.intention.Intentions;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.endpoint.Proposals;
@@ -77,6 +78,10 @@ final class EntryWrites {
         ServiceIntentionsConfigEntry next = change.of(current);
         if (next == null) {
             return Reply.done();
+        }
+        String padded = Intentions.paddedNameError(next, current);
+        if (!padded.isEmpty()) {
+            throw new RpcException(padded);
         }
         boolean hasSources = next.sources() != null && !next.sources().isEmpty();
         ConfigEntry written = hasSources ? EntryHash.withHash(validate(next, withIds)) : next;

@@ -27,7 +27,7 @@ final class WritesByName {
         this.writes = writes;
     }
 
-    /** Creates or replaces the intention between two services. */
+    /** Creates or replaces the intention between two services. One that has metadata of its own keeps it. */
     Reply<Void> write(Intention intention, Permissions permissions) {
         if (!intention.id().isEmpty()) {
             throw new RpcException("ID must not be specified");
@@ -40,31 +40,36 @@ final class WritesByName {
         if (invalid.isPresent() && !hasStoredPermissions(intention)) {
             throw new RpcException(invalid.get().message());
         }
-        SourceIntention source = new SourceIntentionBuilder()
+        SourceIntentionBuilder source = new SourceIntentionBuilder()
                 .name(intention.sourceName())
                 .action(intention.action())
                 .permissions(intention.permissions())
                 .type(intention.sourceType())
                 .description(intention.description())
-                .samenessGroup(intention.sourceSamenessGroup())
-                .build();
+                .samenessGroup(intention.sourceSamenessGroup());
         return writes.change(intention, destination, false, permissions, current -> {
-            requireSameMeta(current, Filters.orEmpty(intention.meta()));
+            Map<String, String> ownMeta = find(current, intention.sourceName())
+                    .map(SourceIntention::legacyMeta)
+                    .filter(meta -> !meta.isEmpty())
+                    .orElse(null);
+            if (!Objects.equals(ownMeta, intention.meta())) {
+                requireSameMeta(current, Filters.orEmpty(intention.meta()));
+            }
             return IntentionEntryEdits.withSourceReplaced(
-                    current, destination, hasSource(intention.sourceName()), source);
+                    current,
+                    destination,
+                    hasSource(intention.sourceName()),
+                    source.legacyMeta(ownMeta).build());
         });
     }
 
     private boolean hasStoredPermissions(Intention intention) {
-        ServiceIntentionsConfigEntry stored = writes.stored(intention.destinationName());
-        return stored != null
-                && stored.sources() != null
-                && stored.sources().stream()
-                        .filter(hasSource(intention.sourceName()))
-                        .anyMatch(source -> Objects.equals(source.permissions(), intention.permissions()));
+        return find(writes.stored(intention.destinationName()), intention.sourceName())
+                .filter(source -> Objects.equals(source.permissions(), intention.permissions()))
+                .isPresent();
     }
 
-    /** Meta belongs to the whole entry. It is accepted if unchanged, so that clients can write back what they read. */
+    /** This API cannot set Meta. It is accepted if unchanged, so that clients can write back what they read. */
     private static void requireSameMeta(@Nullable ServiceIntentionsConfigEntry current, Map<String, String> meta) {
         if (meta.isEmpty()) {
             return;
@@ -88,13 +93,15 @@ final class WritesByName {
                 names.destinationName(),
                 false,
                 permissions,
-                current -> current == null || !containsSource(current, names.sourceName())
+                current -> current == null || find(current, names.sourceName()).isEmpty()
                         ? null
                         : IntentionEntryEdits.withoutSource(current, hasSource(names.sourceName())));
     }
 
-    private static boolean containsSource(ServiceIntentionsConfigEntry entry, String source) {
-        return entry.sources() != null && entry.sources().stream().anyMatch(hasSource(source));
+    private static Optional<SourceIntention> find(@Nullable ServiceIntentionsConfigEntry entry, String source) {
+        return entry == null || entry.sources() == null
+                ? Optional.empty()
+                : entry.sources().stream().filter(hasSource(source)).findFirst();
     }
 
     private static Predicate<SourceIntention> hasSource(String service) {

@@ -1,6 +1,7 @@
 package dev.praetor.server.endpoint.intention;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.praetor.model.config.ConfigEntryQuery;
 import dev.praetor.model.config.ConfigEntryRequest;
@@ -148,6 +149,47 @@ class IntentionServiceTest {
                 .isEqualTo("Meta must not be specified, or should be unchanged during an update.");
         assertThat(rejection("upsert", between("web", "api").action("allow").meta(Map.of("team", "red"))))
                 .isEqualTo("Meta must not be specified");
+    }
+
+    @Test
+    void metadataOutlivesWritesByName() {
+        Map<String, String> meta = Map.of("team", "shop");
+        for (String source : List.of("web", "cart", "old")) {
+            apply("create", between(source, "db").action("allow").meta(meta));
+        }
+        apply("upsert", between("billing", "db").action("deny"));
+        apply("upsert", between("web", "db").action("deny"));
+        apply("upsert", between("cart", "db").action("deny").meta(meta));
+        apply("delete", between("old", "db"));
+        assertThat(all()).containsExactlyInAnyOrder("web deny db", "cart deny db", "billing deny db");
+        assertThat(sources("db")).extracting(SourceIntention::legacyMeta).containsExactly(meta, meta, null);
+        write(Map.of(
+                "Kind",
+                "service-intentions",
+                "Name",
+                "db",
+                "Sources",
+                List.of(Map.of("Name", "web", "Action", "allow", "LegacyMeta", meta))));
+        assertThat(sources("db")).extracting(SourceIntention::legacyMeta).containsExactly(meta);
+    }
+
+    @Test
+    void rejectsNamesWithSurroundingWhitespace() {
+        for (String operation : List.of("create", "upsert")) {
+            assertThat(rejection(operation, between("web ", "db").action("deny")))
+                    .isEqualTo("The service name \"web \" must not start or end with whitespace");
+            assertThat(rejection(operation, between("web", "\tdb").action("deny")))
+                    .endsWith("whitespace");
+        }
+        assertThatThrownBy(() -> write(Map.of(
+                        "Kind",
+                        "service-intentions",
+                        "Name",
+                        "db",
+                        "Sources",
+                        List.of(Map.of("Name", " web", "Action", "deny")))))
+                .hasMessageContaining("whitespace");
+        assertThat(all()).isEmpty();
     }
 
     @Test
