@@ -1,5 +1,6 @@
 import type { JSX } from 'preact';
 import { withQuery } from '../../api/client';
+import { useOptional } from '../../api/optional';
 import { usePolled } from '../../api/usePolled';
 import { Status } from '../../part/Status';
 import { useNow } from '../../part/useNow';
@@ -19,7 +20,7 @@ interface Backup {
 export function Backups({ finding }: { finding: Finding | undefined }): JSX.Element | null {
     const dc = useDatacenter();
     const now = useNow();
-    const { value } = usePolled<readonly Backup[]>(withQuery('/v1/praetor/backup', { dc, stale: true }), 10);
+    const value = useOptional(usePolled<readonly Backup[]>(withQuery('/v1/praetor/backup', { dc, stale: true }), 10));
     if (!value?.length) {
         return null;
     }

@@ -41,13 +41,13 @@ const nodePath = (name: string) => pathOf('nodes', name);
 
 function Item({ issue }: { issue: Issue }): JSX.Element {
     const { nodes, services, check } = issue;
-    const cause = useCause(check);
+    const cause = useCause(check, issue.alike);
     const isOneService = nodes.length === 0 && services.length < 2;
     const service = isOneService ? services[0] : undefined;
-    const isNodeCheck = check.ServiceID === '';
     const named = (isWanted: (state: string) => boolean) =>
         services.filter((row) => isWanted(row.state)).map((row) => row.name);
-    const state = service?.state ?? issue.health;
+    // A service with several causes has the state of the worst one.
+    const state = service && (issue.health === 'critical' || service.state === 'down') ? service.state : issue.health;
     return (
         <li>
             <div class="row">
@@ -71,7 +71,7 @@ function Item({ issue }: { issue: Issue }): JSX.Element {
                 <span class="soft">
                     {service && `${count(service.passing)} of ${count(service.instances)} passing`}
                     {nodes.length > 0 &&
-                        `${nodes.length === 1 ? 'node ' : ''}with ${counted(services.length, isNodeCheck ? 'service' : 'failing service')}`}
+                        `${nodes.length === 1 ? 'node ' : ''}with ${counted(services.length, 'service')}`}
                     {nodes.length === 0 &&
                         !isOneService &&
                         (issue.isVaried ? 'with errors like this one' : 'with the same error')}
@@ -84,12 +84,7 @@ function Item({ issue }: { issue: Issue }): JSX.Element {
                 </span>
             </div>
             <p class="clamp" title={check.Output}>
-                {nodes.length > 0 && !isNodeCheck && (
-                    <>
-                        <Visible text={check.ServiceName} />:{' '}
-                    </>
-                )}
-                <Visible text={isNodeCheck ? summaryOf(check) : causeOfService(check, cause?.Cure)} />
+                <Visible text={nodes.length > 0 ? summaryOf(check) : causeOfService(check, cause?.Cure)} />
             </p>
             {nodes.length > 1 && <Names label="Nodes" names={nodes} to={nodePath} />}
             {!isOneService && (

@@ -1,6 +1,7 @@
 import type { JSX } from 'preact';
 import { withQuery } from '../../api/client';
 import { CHANGES, HISTORY } from '../../api/history';
+import { useOptional } from '../../api/optional';
 import { collapseRepeats } from '../../api/repeats';
 import { useHistory } from '../../api/useHistory';
 import { useNow } from '../../part/useNow';
@@ -25,12 +26,13 @@ const DIGEST = digestOf('', true, SHOWN, { listedKeys: PAGE_SIZE });
 export function RecentChanges(): JSX.Element | null {
     const now = useNow();
     const own = useSession()?.accessor;
-    const { value } = useHistory(
+    const history = useHistory(
         withQuery(HISTORY, { kind: CHANGES, limit: PAGE_SIZE, collapse: true, dc: useDatacenter() }),
         true,
         POLL_SECONDS,
         DIGEST,
     );
+    const value = useOptional(history);
     if (!value?.records.length) {
         return null;
     }

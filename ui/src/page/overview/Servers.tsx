@@ -110,7 +110,9 @@ export function Servers({
                         <p class="soft text">
                             {server.Address} · {versions.get(server.Name) ?? apiVersion(server.Version)}
                             {server.RedundancyZone && ` · zone ${server.RedundancyZone}`}
+                            {/* A server reports this value itself, so it stands still once the server fails. */}
                             {server.Status !== 'leader' &&
+                                server.Healthy &&
                                 isCurrent &&
                                 ` · last\u00a0contact\u00a0${server.LastContact}`}
                         </p>
@@ -119,7 +121,7 @@ export function Servers({
                 {registered.map((node) => (
                     <li key={node}>
                         <div class="row">
-                            <Name name={node} state={stateOf(isAlive(node))} />
+                            <Name name={node} state={checks ? stateOf(isAlive(node)) : 'unknown'} />
                         </div>
                     </li>
                 ))}

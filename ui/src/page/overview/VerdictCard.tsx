@@ -5,8 +5,7 @@ import { LoginButton } from '../../session/LoginButton';
 import { useSession } from '../../session/useSession';
 import { count } from '../../text/numbers';
 import { isOfKind, type ServiceRow } from '../catalog/serviceRows';
-import type { Access } from './reports';
-import { limitsOf, type Verdict } from './verdict';
+import { type Access, limitsOf, type Verdict } from './verdict';
 
 interface VerdictCardProps {
     readonly verdict: Verdict;

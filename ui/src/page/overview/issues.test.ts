@@ -3,6 +3,7 @@ import type { Check, Health, ServiceSummary } from '../../api/records';
 import { causeOfService } from '../../text/checks';
 import { serviceRows } from '../catalog/serviceRows';
 import { stateOf } from '../catalog/serviceState';
+import cases from './causes.cases.txt?raw';
 import { issuesOf } from './issues';
 
 const check = (
@@ -61,14 +62,19 @@ it('groups nodes with the same failing check and services with the same error', 
     expect(grouped({ a: ['n3'], b: ['n3', 'n4'] }, checks)).toEqual([' | a down,b degraded', 'n1,n2 | ']);
 });
 
-it('suspects a node on which several services fail', () => {
+it('never blames a node whose own checks pass', () => {
     const checks = ['a', 'b', 'c'].map((name) => check('n1', name, `${name} refused`));
     const placement = { a: ['n1', 'n2'], b: ['n1', 'n2'], c: ['n1', 'n2'] };
-    expect(grouped(placement, checks)).toEqual(['n1 | a degraded,b degraded,c degraded']);
-    expect(grouped(placement, checks.slice(1))).toHaveLength(2);
+    expect(grouped(placement, checks)).toEqual([' | a degraded', ' | b degraded', ' | c degraded']);
 });
 
-it('groups errors that differ by address, unless they point to one node', () => {
+it.each(cases.split('\n').filter((line) => /^\d/.test(line)))('finds the causes that status finds: %s', (line) => {
+    const [count, ...outputs] = line.split(' | ');
+    const checks = outputs.map((output, index) => check(`n${index}`, 'web', output));
+    expect(report({ web: checks.map(({ Node }) => Node) }, checks).issues).toHaveLength(Number(count));
+});
+
+it('groups errors that differ by address, also on one node', () => {
     const refused = (node: string, name: string, port: number) =>
         check(node, name, `dial tcp 10.0.0.1:${port}: connect: connection refused`);
     const spread = [refused('n1', 'a', 81), refused('n1', 'b', 82), refused('n2', 'c', 83)];
@@ -76,7 +82,7 @@ it('groups errors that differ by address, unless they point to one node', () => 
         { nodes: [], isVaried: true, services: { length: 3 } },
     ]);
     const together = [refused('n1', 'a', 81), refused('n1', 'b', 82), refused('n1', 'c', 83)];
-    expect(grouped({ a: ['n1'], b: ['n1'], c: ['n1'] }, together)).toEqual(['n1 | a down,b down,c down']);
+    expect(grouped({ a: ['n1'], b: ['n1'], c: ['n1'] }, together)).toEqual([' | a down,b down,c down']);
 });
 
 it('counts a database in its other role as a failure only if no instance serves', () => {
@@ -101,11 +107,6 @@ it('counts a database in its other role as a failure only if no instance serves'
         'down 0/3+0',
         'critical No database is a primary',
     ]);
-});
-
-it('never suspects the agentless node, which is not a machine', () => {
-    const checks = ['a', 'b', 'c'].map((name) => check('agentless', name, `${name} refused`));
-    expect(grouped({ a: ['agentless'], b: ['agentless'], c: ['agentless'] }, checks)).toHaveLength(3);
 });
 
 it('derives the same state from summaries as from the instances', () => {

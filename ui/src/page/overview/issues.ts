@@ -1,6 +1,5 @@
 import type { Check, Health } from '../../api/records';
-import { isAgentless } from '../../text/agentless';
-import { causeAmong, mostUrgentCheck } from '../../text/checks';
+import { causeAmong } from '../../text/checks';
 import { groupBy } from '../../text/groups';
 import { byUrgency, healthOf } from '../../text/health';
 import { errorOf, shapeOf } from '../../text/output';
@@ -15,14 +14,25 @@ export interface Issue {
     readonly health: Health;
     /** The most informative check. */
     readonly check: Check;
+    /** The checks of its service that fail for the same reason, including itself. */
+    readonly alike?: readonly Check[];
     /** Whether the errors of the other services differ from this check's in details such as the address. */
     readonly isVaried?: boolean;
     /** The affected services, worst first. */
     readonly services: readonly ServiceRow[];
 }
 
-/** With this many services failing on one node and nowhere else, the node is the likely cause. */
-const SERVICES_TO_SUSPECT_NODE = 3;
+/**
+ * Returns the same text for checks of one service that fail for the same reason. `praetor status` has the same rule
+ * (`FailingCheck.java`), and both are tested against `causes.cases.txt`.
+ */
+function essenceOf(check: Check): string {
+    const words = check.Output.slice(0, 1000).match(/[\p{L}\d_.:/-]+/gu) ?? [];
+    return [healthOf(check), ...words.filter((word) => !/\d|:\/\//.test(word)).slice(0, 20)].join(' ');
+}
+
+/** A change of status changes a check's index, so the lowest one is the best guess at the longest failure. */
+const oldestFirst = (checks: readonly Check[]) => checks.toSorted((a, b) => a.ModifyIndex - b.ModifyIndex);
 
 /** Groups the checks that are not passing by cause, worst first. Pure. */
 export function issuesOf(checks: readonly Check[], rows: readonly ServiceRow[]): readonly Issue[] {
@@ -47,8 +57,9 @@ export function issuesOf(checks: readonly Check[], rows: readonly ServiceRow[]):
             (check) => `${check.Node}\n${check.ServiceID}`,
         );
         const causes = [...instances.values()].flatMap((each) => causeAmong(each) ?? []);
-        const check = mostUrgentCheck(causes, []);
-        return check ? [{ check, isOnOneNode: causes.every((each) => each.Node === check.Node) }] : [];
+        // The other role is a cause only on its own.
+        const faults = causes.filter((check) => healthOf(check) !== 'other-role');
+        return [...groupBy(faults.length > 0 ? faults : causes, essenceOf).values()].map(oldestFirst);
     });
 
     const isDown = (issue: Issue) => Number(issue.health === 'critical' && issue.services[0]?.state === 'down');
@@ -97,49 +108,35 @@ function nodeIssues(causes: readonly Check[], failing: readonly ServiceRow[]): I
     return [...groups].flatMap(([key, found]) => {
         const nodes = new Set(found.map((check) => check.Node));
         const services = failing.filter((row) => row.failures.some(({ node }) => nodes.has(node)));
-        return found
+        return oldestFirst(found)
             .slice(0, 1)
             .map((check) => ({ key, nodes: [...nodes].sort(), health: healthOf(check), check, services }));
     });
 }
 
-interface ServiceFailure {
-    readonly check: Check;
-    readonly isOnOneNode: boolean;
-}
+/** The checks of one service that fail for the same reason. */
+type Failure = readonly Check[];
 
-const isVaried = (group: readonly ServiceFailure[]) =>
-    new Set(group.map(({ check }) => errorOf(check.Output))).size > 1;
-
-/** Services form one issue if they report errors of the same shape, or if several fail on the same node. */
-function serviceIssues(failures: readonly ServiceFailure[], failing: readonly ServiceRow[]): Issue[] {
-    const errorKey = ({ check }: ServiceFailure) =>
-        check.Output === '' ? `service ${check.ServiceName}` : `error ${check.Status} ${shapeOf(check.Output)}`;
-    const nodeKey = ({ check, isOnOneNode }: ServiceFailure) =>
-        isOnOneNode && !isAgentless(check.Node) && healthOf(check) === 'critical' ? `on ${check.Node}` : '';
-    const byError = groupBy(failures, errorKey);
-    // Similar errors that all come from one node, such as refused connections to its ports, may be that node's fault.
-    const mayBeOfNode = (group: readonly ServiceFailure[]) =>
-        group.length === 1 || (isVaried(group) && new Set(group.map(nodeKey)).size === 1);
-    const candidates = new Set([...byError.values()].filter(mayBeOfNode).flat());
-    const byNode = groupBy(candidates, nodeKey);
-    const groups = groupBy(failures, (failure) => {
-        const key = candidates.has(failure) ? nodeKey(failure) : '';
-        return key !== '' && (byNode.get(key)?.length ?? 0) >= SERVICES_TO_SUSPECT_NODE ? key : errorKey(failure);
-    });
+/** Services form one issue if they report errors of the same shape. */
+function serviceIssues(failures: readonly Failure[], failing: readonly ServiceRow[]): Issue[] {
+    const keyOf = (check: Check) =>
+        `${healthOf(check)} ${check.Output === '' ? `service ${check.ServiceName}` : `error ${shapeOf(check.Output)}`}`;
+    const alike = new Map(failures.flatMap((checks) => checks.slice(0, 1).map((first) => [first, checks] as const)));
     const ranks = new Map(failing.map((row, rank) => [row.name, rank]));
-    return [...groups].flatMap(([key, found]) => {
-        const services = found
-            .flatMap(({ check }) => ranks.get(check.ServiceName) ?? [])
+    return [...groupBy(alike.keys(), keyOf)].flatMap(([key, found]) => {
+        const services = [...new Set(found.flatMap((check) => ranks.get(check.ServiceName) ?? []))]
             .sort((a, b) => a - b)
             .flatMap((rank) => failing[rank] ?? []);
-        return found.slice(0, 1).map(({ check }) => ({
-            key,
-            nodes: key.startsWith('on ') ? [check.Node] : [],
-            health: healthOf(check) === 'other-role' ? 'critical' : healthOf(check),
-            check,
-            isVaried: isVaried(found),
-            services,
-        }));
+        return oldestFirst(found)
+            .slice(0, 1)
+            .map((check) => ({
+                key,
+                nodes: [],
+                health: healthOf(check) === 'other-role' ? 'critical' : healthOf(check),
+                check,
+                alike: alike.get(check) ?? [],
+                isVaried: new Set(found.map((each) => errorOf(each.Output))).size > 1,
+                services,
+            }));
     });
 }

@@ -8,20 +8,10 @@ import { settings } from '../../settings';
 import { serviceRows } from '../catalog/serviceRows';
 import { failingChecksPath, failingServicesPath, servicesPath } from '../catalog/useServices';
 import { type Issue, issuesOf } from './issues';
-import { type VerdictReport, verdictPath } from './verdict';
+import { type Access, type VerdictReport, verdictPath } from './verdict';
 
 const POLL_SECONDS = 10;
 const TIMEOUT_SECONDS = 15;
-
-/** The permissions of the current token in one datacenter. */
-export interface Access {
-    readonly readsServices: boolean;
-    readonly readsNodes: boolean;
-    readonly readsOperator: boolean;
-    readonly readsPeerings: boolean;
-    /** Every check belongs to a node, and is hidden with it. */
-    readonly seesAnyNode: boolean;
-}
 
 async function loadAccess(dc: string, signal: AbortSignal): Promise<Access> {
     if (!settings.aclsEnabled) {

@@ -1,6 +1,5 @@
 import { type ApiError, withQuery } from '../../api/client';
 import type { Finding } from './Doctor';
-import type { Access } from './reports';
 
 // The agent judges a datacenter, by the same rules as `praetor status`. This file only presents the result.
 
@@ -81,6 +80,16 @@ export function overallVerdict(
 
 const ALL_PASSING = 'All checks are passing';
 const URGENCY: readonly Verdict['state'][] = ['critical', 'unknown', 'warning', 'passing'];
+
+/** The permissions of the current token in one datacenter. */
+export interface Access {
+    readonly readsServices: boolean;
+    readonly readsNodes: boolean;
+    readonly readsOperator: boolean;
+    readonly readsPeerings: boolean;
+    /** Every check belongs to a node, and is hidden with it. */
+    readonly seesAnyNode: boolean;
+}
 
 /** Says what the token keeps the verdict from covering, and names only the rules that it lacks. Pure. */
 export function limitsOf(

@@ -4,6 +4,9 @@ import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.OtherRole;
 import java.util.Comparator;
 import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +36,11 @@ public record FailingCheck(
         case OTHER_ROLE -> 3;
         default -> 5;
     });
+
+    private static final int COMPARED_OUTPUT = 1_000;
+    private static final int COMPARED_WORDS = 20;
+    private static final Pattern WORD = Pattern.compile("[\\p{L}\\d_.:/-]+");
+    private static final Pattern VARIABLE = Pattern.compile("\\d|://");
 
     /** Returns the checks that are not passing. */
     public static List<FailingCheck> failing(@Nullable List<HealthCheck> checks) {
@@ -68,6 +76,20 @@ public record FailingCheck(
 
     public boolean isSuspicion() {
         return id.startsWith(HealthCheck.SUSPICION);
+    }
+
+    /**
+     * Returns the same value for checks that fail for the same reason: the state, and the words of the output without
+     * numbers, addresses and IDs.
+     */
+    List<String> essence() {
+        Stream<String> words = WORD.matcher(output)
+                .region(0, Math.min(output.length(), COMPARED_OUTPUT))
+                .results()
+                .map(MatchResult::group)
+                .filter(VARIABLE.asPredicate().negate())
+                .limit(COMPARED_WORDS);
+        return Stream.concat(Stream.of(state.text()), words).toList();
     }
 
     boolean isAlias() {

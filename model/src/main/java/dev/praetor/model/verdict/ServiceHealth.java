@@ -1,7 +1,9 @@
 package dev.praetor.model.verdict;
 
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The health of one service.
@@ -35,6 +37,18 @@ public record ServiceHealth(String name, String peer, HealthState state, int pas
     boolean isSuspect() {
         return state == HealthState.DOWN
                 && failures.stream().anyMatch(failure -> failure.cause().isSuspicion());
+    }
+
+    /** Returns the first failure for each distinct reason, worst first. The other role is a cause only on its own. */
+    public List<Failure> causes() {
+        Map<List<String>, Failure> causes = new LinkedHashMap<>();
+        boolean onlyOtherRole = failures.stream().allMatch(failure -> failure.state() == HealthState.OTHER_ROLE);
+        for (Failure failure : failures) {
+            if (onlyOtherRole || failure.state() != HealthState.OTHER_ROLE) {
+                causes.putIfAbsent(failure.cause().essence(), failure);
+            }
+        }
+        return List.copyOf(causes.values());
     }
 
     public int instances() {

@@ -5,7 +5,7 @@
  * caller collects {@link Evidence}, and {@link Verdict} judges it. The agent does that for {@code doctor} and the web UI,
  * and has a server count the catalog. {@code status} has its own collector, because it lists the failures, and also has
  * to work with Consul. The web UI's lists
- * compute the state of each service themselves, and share the test cases in {@code serviceState.cases.txt}.
+ * compute the state and the causes of each service themselves, and share the test cases in {@code serviceState.cases.txt} and {@code causes.cases.txt}.
  *
  * <p>The findings of {@code doctor} are part of the evidence. Each counts at the level that {@code doctor} reports,
  * unless it is only {@linkplain dev.praetor.model.doctor.Problem#isAdvisory advisory}.

@@ -22,7 +22,15 @@ final class CatalogHealthTest {
     private static final Map<String, String> IDS = Map.of("own", "web", "node", "", "sidecar", "proxy");
 
     static List<String> cases() throws IOException {
-        return Files.readAllLines(Path.of("../ui/src/page/catalog/serviceState.cases.txt")).stream()
+        return sharedCases("catalog/serviceState");
+    }
+
+    static List<String> causeCases() throws IOException {
+        return sharedCases("overview/causes");
+    }
+
+    private static List<String> sharedCases(String name) throws IOException {
+        return Files.readAllLines(Path.of("../ui/src/page/" + name + ".cases.txt")).stream()
                 .filter(line -> !line.startsWith("#"))
                 .toList();
     }
@@ -43,6 +51,19 @@ final class CatalogHealthTest {
                 .allSatisfy(health -> assertThat(health.services())
                         .extracting(service -> service.state().text())
                         .containsExactly(parts.getFirst()));
+    }
+
+    @ParameterizedTest
+    @MethodSource("causeCases")
+    void findsTheSameCausesAsTheWebUi(String line) {
+        List<String> parts = List.of(line.split(" \\| ", -1));
+        List<Failure> failures = parts.stream()
+                .skip(1)
+                .map(output -> new FailingCheck("n", "c", "web", "web", "", HealthState.CRITICAL, output, "", 0))
+                .map(check -> new Failure("n", "web", check, null))
+                .toList();
+        assertThat(ServiceHealth.of("web", "", failures.size(), failures).causes())
+                .hasSize(Integer.parseInt(parts.getFirst()));
     }
 
     /** Returns one instance on each node. */

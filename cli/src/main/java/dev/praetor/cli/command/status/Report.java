@@ -1,5 +1,6 @@
 package dev.praetor.cli.command.status;
 
+import dev.praetor.base.Lists;
 import dev.praetor.cli.client.AclFiltering;
 import dev.praetor.cli.format.Fields;
 import dev.praetor.model.doctor.Finding;
@@ -11,6 +12,7 @@ import dev.praetor.model.verdict.Failure;
 import dev.praetor.model.verdict.HealthState;
 import dev.praetor.model.verdict.ServiceHealth;
 import dev.praetor.model.verdict.Verdict;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -78,6 +80,26 @@ record Report(
         return health.services().stream()
                 .filter(each -> !service.isEmpty() || each.state() != HealthState.PASSING)
                 .toList();
+    }
+
+    /** One reason that a service's instances fail, and the first such instance. */
+    record Cause(ServiceHealth service, Failure failure) {}
+
+    List<Cause> causes() {
+        return causesOf(services());
+    }
+
+    /** Returns every service's worst cause first, so that a limit never hides a service behind another's causes. */
+    static List<Cause> causesOf(List<ServiceHealth> services) {
+        List<Cause> worst = new ArrayList<>();
+        List<Cause> further = new ArrayList<>();
+        for (ServiceHealth each : services) {
+            List<Failure> failures = each.causes();
+            for (int index = 0; index < failures.size(); index++) {
+                (index == 0 ? worst : further).add(new Cause(each, failures.get(index)));
+            }
+        }
+        return Lists.concat(worst, further);
     }
 
     /** Returns the instances of the selected service that are not passing. */

@@ -88,6 +88,7 @@ record ReportJson(Report report, long limit) {
         json.put(
                 "Worst",
                 service.failures().isEmpty() ? null : failure(service.failures().getFirst()));
+        putList(json, "Causes", service.causes(), this::failure);
         return json;
     }
 

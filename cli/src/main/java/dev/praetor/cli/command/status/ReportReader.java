@@ -106,8 +106,9 @@ record ReportReader(Reads reads, String service, ClusterReader servers) {
     }
 
     private List<Failure> worstFailures(CatalogHealth health) {
-        Stream<Failure> instances = health.services().stream()
-                .flatMap(each -> each.failures().stream().limit(service.isEmpty() ? 1 : EXPLAINED));
+        Stream<Failure> instances = service.isEmpty()
+                ? Report.causesOf(health.services()).stream().map(Report.Cause::failure)
+                : health.services().stream().flatMap(each -> each.failures().stream());
         return Stream.concat(instances.limit(EXPLAINED), health.nodes().stream().limit(EXPLAINED))
                 .toList();
     }

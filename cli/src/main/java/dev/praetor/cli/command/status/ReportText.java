@@ -35,9 +35,9 @@ record ReportText(Report report, long limit, PrintStream out) {
         }
         if (report.service().isEmpty()) {
             printTable(
-                    report.services(),
+                    report.causes(),
                     limit,
-                    this::serviceRow,
+                    each -> serviceRow(each.service(), each.failure()),
                     "Service",
                     "State",
                     "Passing",
@@ -93,8 +93,7 @@ record ReportText(Report report, long limit, PrintStream out) {
         printChanges("Latest changes", changes.latest());
     }
 
-    private List<String> serviceRow(ServiceHealth service) {
-        Failure worst = service.failures().getFirst();
+    private List<String> serviceRow(ServiceHealth service, Failure worst) {
         return List.of(
                 service.name() + (service.peer().isEmpty() ? "" : " (peer " + service.peer() + ")"),
                 service.state().text(),
