@@ -1,7 +1,6 @@
 import type { JSX } from 'preact';
 import { LoginButton } from '../session/LoginButton';
-import { escapeName, ruleFor } from '../text/missingRule';
-import { Copy } from './Copy';
+import { MissingRule } from '../session/MissingRule';
 import './Missing.css';
 
 interface MissingProps {
@@ -14,11 +13,11 @@ interface MissingProps {
 
 /** Explains which rule is missing for a denied action. */
 export function Missing({ resource, access, segment = '', what }: MissingProps): JSX.Element {
-    const rule = ruleFor({ resource, access, name: escapeName(segment) });
     return (
-        <p class="missing soft">
-            You do not have permission to {what}. Required rule: <code class="text">{rule}</code>
-            <Copy text={rule} what="rule" /> <LoginButton />
-        </p>
+        <div class="missing soft">
+            <p>You do not have permission to {what}.</p>
+            <MissingRule lacking={[{ resource, access, segment }]} />
+            <LoginButton />
+        </div>
     );
 }

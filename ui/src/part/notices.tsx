@@ -3,7 +3,7 @@ import { useLayoutEffect, useState } from 'preact/hooks';
 import { ApiError } from '../api/client';
 import { CheckAccessLink } from '../session/CheckAccessLink';
 import { LoginButton } from '../session/LoginButton';
-import { denialKind, missingRule, TOKEN_LOST } from '../text/missingRule';
+import { denialKind, TOKEN_LOST } from '../text/missingRule';
 import { Icon } from './Icon';
 import './notices.css';
 
@@ -29,13 +29,7 @@ export function notifyError(error: unknown): void {
     const message = error instanceof Error ? error.message : String(error);
     const text = denialKind(message) === 'token-lost' ? TOKEN_LOST : message;
     const denial = error instanceof ApiError && error.isDenied ? text : undefined;
-    const rule = denial && missingRule(denial);
-    add?.({
-        id: next++,
-        text: rule ? `${text}\nYour token’s policies are missing this rule:\n${rule}` : text,
-        isError: true,
-        denial,
-    });
+    add?.({ id: next++, text, isError: true, denial });
 }
 
 /** Runs an action and shows the outcome. Returns whether it succeeded. */

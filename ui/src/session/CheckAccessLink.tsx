@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import { withQuery } from '../api/client';
 import { Link } from '../route/router';
-import { parseDenial, unescapeName } from '../text/missingRule';
+import { parseDenial } from '../text/missingRule';
 
 /** Links from a permission error to the page that explains it. Hidden if the error does not name a permission. */
 export function CheckAccessLink({ denial }: { denial: string }): JSX.Element | null {
@@ -9,6 +9,6 @@ export function CheckAccessLink({ denial }: { denial: string }): JSX.Element | n
     if (denied === undefined) {
         return null;
     }
-    const to = withQuery('acls/why', { resource: denied.resource, segment: unescapeName(denied.name) || undefined });
+    const to = withQuery('acls/why', { resource: denied.resource, segment: denied.segment || undefined });
     return <Link to={to}>Explain this denial</Link>;
 }

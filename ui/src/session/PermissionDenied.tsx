@@ -1,9 +1,9 @@
 import type { ComponentChildren, JSX } from 'preact';
-import { Copy } from '../part/Copy';
-import { denialKind, escapeName, missingRule, ruleFor } from '../text/missingRule';
+import { denialKind, parseDenial } from '../text/missingRule';
 import { CheckAccessLink } from './CheckAccessLink';
 import { LoginButton } from './LoginButton';
 import { openBootstrap } from './loginMode';
+import { MissingRule } from './MissingRule';
 import type { Permission } from './permissions';
 import { useSession } from './useSession';
 
@@ -44,20 +44,11 @@ export function PermissionDenied({ message = '', lacking = [] }: PermissionDenie
             </Denial>
         );
     }
-    const rules =
-        missingRule(message) ?? lacking.map((each) => ruleFor({ ...each, name: escapeName(each.segment) })).join('\n');
+    const denied = parseDenial(message);
     return (
         <Denial title={message ? 'Permission denied' : 'Nothing here is visible to your token'}>
             <p class="soft text">{message || 'Results include only the objects that your token can read.'}</p>
-            {rules && (
-                <>
-                    <p>To get access, add this to one of your token’s policies:</p>
-                    <div class="row">
-                        <pre class="text">{rules}</pre>
-                        <Copy text={rules} what="rule" />
-                    </div>
-                </>
-            )}
+            <MissingRule lacking={denied ? [denied] : lacking} />
             <div class="row">
                 <LoginButton />
                 <CheckAccessLink denial={message} />

@@ -1,5 +1,6 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { type ApiError, read, withQuery } from '../api/client';
+import { checksOf } from '../api/explainAccess';
 import { pause, poll } from '../api/poll';
 import { useDatacenter } from '../route/router';
 import { settings } from '../settings';
@@ -73,7 +74,7 @@ function check(query: string): Promise<Decisions> {
     const [dc, needs] = JSON.parse(query) as [string, Needs];
     const result = read<readonly { readonly Allow: boolean }[]>(withQuery('/v1/internal/acl/authorize', { dc }), {
         method: 'POST',
-        body: needs.map(({ resource, access, segment }) => ({ Resource: resource, Access: access, Segment: segment })),
+        body: checksOf(needs),
         isRead: true,
     }).then(
         ({ value }) => value.map((each) => each.Allow),

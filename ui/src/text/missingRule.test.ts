@@ -1,21 +1,19 @@
 import { describe, expect, it } from 'vitest';
-import { denialKind, escapeName, missingRule, unescapeName } from './missingRule';
+import { denialKind, parseDenial } from './missingRule';
 
 const token = "Permission denied: token with AccessorID '1b2c' lacks permission";
 
-describe('the missing rule', () => {
+describe('the denied permission', () => {
     it.each([
-        [`${token} 'key:write' on "app/colour"`, 'key "app/colour" {\n  policy = "write"\n}'],
-        [`${token} 'key:read' on "a\\"b"`, 'key "a\\"b" {\n  policy = "read"\n}'],
-        [`${token} 'acl:read'`, 'acl = "read"'],
-        [`${token} 'node:read' on "any node"`, 'node_prefix "" {\n  policy = "read"\n}'],
-        [`${token} 'intention:write' on "web"`, 'service "web" {\n  policy = "read"\n  intentions = "write"\n}'],
+        [`${token} 'key:write' on "app/colour"`, { resource: 'key', access: 'write', segment: 'app/colour' }],
+        [`${token} 'acl:read'`, { resource: 'acl', access: 'read', segment: '' }],
+        [`${token} 'node:read' on "any node"`, { resource: 'node', access: 'read', segment: '' }],
         ['Permission denied', undefined],
-    ])('for %s', (denial, rule) => {
-        expect(missingRule(denial)).toBe(rule);
+    ])('for %s', (denial, permission) => {
+        expect(parseDenial(denial)).toEqual(permission);
     });
-    it.each(['app/colour', 'a"b', 'a\\b', 'ü\n', ''])('round-trips the name %s', (name) => {
-        expect(unescapeName(escapeName(name))).toBe(name);
+    it.each(['app/colour', 'a"b', 'a\\b', 'ü\n', ''])('has the name %s', (name) => {
+        expect(parseDenial(`${token} 'key:read' on ${JSON.stringify(name)}`)?.segment).toBe(name);
     });
 });
 

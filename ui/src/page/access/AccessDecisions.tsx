@@ -1,11 +1,11 @@
 import type { JSX } from 'preact';
+import type { Explanation } from '../../api/explainAccess';
 import { Action } from '../../part/Action';
 import { Copy } from '../../part/Copy';
 import { Icon } from '../../part/Icon';
 import { pathOf } from '../../route/address';
 import { Link } from '../../route/router';
 import { toWrite } from '../../session/permissions';
-import type { Explanation } from './explain';
 
 /** Shows whether each access level is allowed, with the deciding rule or the missing one. */
 export function AccessDecisions({
@@ -44,7 +44,7 @@ function DecisionReason({ decision }: { decision: Explanation }): JSX.Element {
             )}
             {Missing && (
                 <>
-                    <p class="soft">To allow this, add the following rule to one of the token’s policies:</p>
+                    <p class="soft">To allow this, attach a policy with the following rule to the token:</p>
                     <div class="row">
                         <pre class="text">{Missing}</pre>
                         <Copy text={Missing} what="rule" />

@@ -1,24 +1,21 @@
 import type { JSX } from 'preact';
-import { useEffect, useState } from 'preact/hooks';
+import { useState } from 'preact/hooks';
 import type { ExpandedToken, Policy } from '../../api/acl';
-import { read, withQuery } from '../../api/client';
+import { withQuery } from '../../api/client';
+import { usePolled } from '../../api/usePolled';
 import { FormError } from '../../part/FormError';
 import { pathOf } from '../../route/address';
 import { Link, useDatacenter } from '../../route/router';
 import { RulesText } from './RulesText';
 
-/** A token's effective rules, including those from its roles and identities. Reloads when `version` changes. */
-export function AllRules({ id, version }: { id: string; version: number }): JSX.Element {
-    const datacenter = useDatacenter();
+const POLL_SECONDS = 3;
+
+/** A token's effective rules, including those from its roles and identities. */
+export function AllRules({ id }: { id: string }): JSX.Element {
     const [isOpen, setOpen] = useState(false);
-    const [policies, setPolicies] = useState<readonly Policy[] | undefined>(undefined);
-    const [error, setError] = useState<unknown>(undefined);
-    useEffect(() => {
-        if (isOpen && version > 0) {
-            const path = withQuery(`/v1/acl/token/${encodeURIComponent(id)}`, { expanded: true, dc: datacenter });
-            read<ExpandedToken>(path).then(({ value }) => setPolicies(value.ExpandedPolicies ?? []), setError);
-        }
-    }, [id, version, datacenter, isOpen]);
+    const path = withQuery(`/v1/acl/token/${encodeURIComponent(id)}`, { expanded: true, dc: useDatacenter() });
+    const { value, error } = usePolled<ExpandedToken>(isOpen ? path : undefined, POLL_SECONDS);
+    const policies = value && (value.ExpandedPolicies ?? []);
     return (
         <details class="card access-rules" onToggle={(event) => setOpen(event.currentTarget.open)}>
             <summary>Effective rules</summary>

@@ -1,57 +1,74 @@
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { Token } from '../../api/acl';
-import { ApiError, read, withQuery } from '../../api/client';
+import { isUnsupported, withQuery } from '../../api/client';
+import { checksOf, useExplanations } from '../../api/explainAccess';
+import { useLive } from '../../api/live';
+import { useOptional } from '../../api/optional';
+import { usePolled } from '../../api/usePolled';
 import { FormError } from '../../part/FormError';
 import { Loading } from '../../part/Problem';
 import { useDatacenter, useParameter } from '../../route/router';
 import { usePermission } from '../../session/usePermission';
 import { useSession } from '../../session/useSession';
+import { settings } from '../../settings';
+import type { Denial } from '../../text/missingRule';
 import { AccessDecisions } from './AccessDecisions';
 import { AccessPage } from './AccessPage';
 import { DebouncedField } from './DebouncedField';
-import { type Explanation, explain, RESOURCES } from './explain';
+import { RESOURCES } from './resources';
 import { tokenName } from './tokenName';
 import './CheckAccess.css';
 
+const UNKNOWN_TOKEN = 'No token has this accessor ID. It may have expired or been deleted.';
+
 /** Shows what a token can do with a resource, and which rule decides that. */
 export function CheckAccess(): JSX.Element {
-    const datacenter = useDatacenter();
     const own = useSession()?.accessor ?? '';
     const [id, setId] = useParameter('resource', 'key');
     const [segment, setSegment] = useParameter('segment');
     const [accessor, setAccessor] = useParameter('accessor');
-    const [decision, setDecision] = useState<readonly Explanation[] | unknown>(undefined);
-    const tokens = useTokens();
     const resource = RESOURCES.find((each) => each.id === id) ?? RESOURCES[0];
     const isComplete = resource !== undefined && (resource.named === undefined || segment !== '');
-    const targetAccessor = accessor === own ? '' : accessor;
 
-    // biome-ignore lint/correctness/useExhaustiveDependencies: switching tokens changes the permissions
+    const mayList = usePermission('acl', 'read', true);
+    const path = withQuery('/v1/acl/tokens', { dc: useDatacenter() });
+    const list = useLive<readonly Token[]>(mayList && settings.aclsEnabled ? path : undefined);
+    const tokens = useOptional(list) ?? [];
+    // The text could be a secret, so it enters no URL until it is known to be an accessor ID.
+    const [typed, setTyped] = useState<string>();
+    const typedAccessor =
+        typed === '' || typed === own
+            ? typed
+            : tokens.find((token) => [token.AccessorID, token.SecretID].includes(typed?.toLowerCase() ?? '-'))
+                  ?.AccessorID;
     useEffect(() => {
-        let isWanted = true;
-        setDecision(undefined);
-        if (isComplete) {
-            const settle = (value: unknown) => isWanted && setDecision(value);
-            explain({ resource, segment, accessor: targetAccessor, datacenter }).then(settle, settle);
+        if (typedAccessor !== undefined) {
+            setAccessor(typedAccessor);
+            setTyped(undefined);
         }
-        return () => {
-            isWanted = false;
-        };
-    }, [resource, segment, targetAccessor, datacenter, isComplete, own]);
+    }, [typedAccessor, setAccessor]);
+    const tokenError = mayList === false ? 'Your token needs acl:read to check another token.' : list.error;
 
-    const isOff = decision instanceof ApiError && decision.status === 401;
-    const who = tokens.find((token) => token.AccessorID === accessor);
+    const permissions = (isComplete && typed === undefined ? resource.levels : []).map((access) => ({
+        resource: resource?.id ?? '',
+        access,
+        segment,
+    }));
+    const target = accessor === own ? '' : accessor;
+    const { value, error } = useExplanations(permissions, target);
+    const isOff = error?.status === 401;
+    const who = typed === undefined && tokens.find((token) => token.AccessorID === accessor);
     return (
-        <AccessPage tab="why" error={isOff ? decision : undefined}>
+        <AccessPage tab="why" error={isOff ? error : undefined}>
             <div class="card access-query">
                 <DebouncedField
                     name="Token"
-                    value={accessor}
+                    value={typed ?? accessor}
                     placeholder={own === '' ? 'Anonymous token' : 'Your token'}
                     options={tokens.map((token) => [token.AccessorID, tokenName(token)])}
                     hint={who ? tokenName(who) : 'An accessor ID. Leave empty to use your own token.'}
-                    onChange={setAccessor}
+                    onChange={(text) => setTyped(text.trim())}
                 />
                 <label class="field">
                     <span class="name">Resource</span>
@@ -72,25 +89,31 @@ export function CheckAccess(): JSX.Element {
                     />
                 )}
             </div>
-            {isComplete && decision === undefined && <Loading />}
-            {decision instanceof Error && <FormError error={decision} />}
-            {Array.isArray(decision) && resource && <AccessDecisions levels={resource.levels} decisions={decision} />}
+            {typed !== undefined && typedAccessor === undefined && (
+                <FormError error={tokenError ?? (list.value && UNKNOWN_TOKEN)} />
+            )}
+            {permissions.length > 0 && !value && !error && <Loading />}
+            {isUnsupported(error) ? (
+                <Unexplained permissions={permissions} isOwn={target === ''} />
+            ) : (
+                <FormError error={error?.status === 404 ? UNKNOWN_TOKEN : error} />
+            )}
+            {value && resource && <AccessDecisions levels={resource.levels} decisions={value} />}
         </AccessPage>
     );
 }
 
-/** The tokens to suggest. Empty without permission to list them. */
-function useTokens(): readonly Token[] {
-    const datacenter = useDatacenter();
-    const isReadable = usePermission('acl', 'read') === true;
-    const [tokens, setTokens] = useState<readonly Token[]>([]);
-    useEffect(() => {
-        if (isReadable) {
-            read<readonly Token[]>(withQuery('/v1/acl/tokens', { dc: datacenter })).then(
-                ({ value }) => setTokens(value),
-                () => setTokens([]),
-            );
-        }
-    }, [datacenter, isReadable]);
-    return tokens;
+/** Consul servers only allow or deny, and only for the calling token. They do not say whether `list` is enforced. */
+function Unexplained({ permissions, isOwn }: { permissions: readonly Denial[]; isOwn: boolean }): JSX.Element {
+    const checked = permissions.filter(({ access }) => access !== 'list');
+    const path = withQuery('/v1/internal/acl/authorize', { dc: useDatacenter() });
+    const { value, error } = usePolled<readonly { Allow: boolean }[]>(isOwn ? path : undefined, 5, checksOf(checked));
+    return value ? (
+        <AccessDecisions
+            levels={checked.map(({ access }) => access)}
+            decisions={value.map(({ Allow }) => ({ Allowed: Allow }))}
+        />
+    ) : (
+        <FormError error={isOwn ? error : 'Consul servers can check only the token that you are logged in with.'} />
+    );
 }

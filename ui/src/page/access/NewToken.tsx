@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Token } from '../../api/acl';
-import { read, withQuery } from '../../api/client';
+import { read, UnknownOutcome, withQuery } from '../../api/client';
 import { EditForm } from '../../part/EditForm';
 import { Page } from '../../part/Page';
 import { useReplace } from '../../part/useReplace';
@@ -13,6 +13,12 @@ import { type Grant, holderOf } from './grants';
 
 const TTLS = ['1h', '8h', '1d', '7d', '30d', '365d'];
 
+/** crypto.randomUUID is not available over plain HTTP. */
+const randomUuid = () =>
+    'xxxxxxxx-xxxx-4xxx-8xxx-xxxxxxxxxxxx'.replace(/x/g, () =>
+        ((crypto.getRandomValues(new Uint8Array(1))[0] ?? 0) % 16).toString(16),
+    );
+
 export function NewToken(): JSX.Element {
     const datacenter = useDatacenter();
     const go = useReplace();
@@ -20,16 +26,26 @@ export function NewToken(): JSX.Element {
     const [grants, setGrants] = useState<readonly Grant[]>([]);
     const [isLocal, setLocal] = useState(false);
     const [ttl, setTtl] = useState('');
+    // With a fixed ID, a request that the user or the browser repeats cannot create a second token.
+    const [AccessorID] = useState(randomUuid);
     const create = async () => {
-        const { value } = await read<Token>(withQuery('/v1/acl/token', { dc: datacenter }), {
-            method: 'PUT',
-            body: {
-                Description: description,
-                Local: isLocal,
-                ...holderOf(grants),
-                ...(ttl.trim() && { ExpirationTTL: goDuration(ttl) }),
-            },
-        });
+        if (ttl.trim() !== '' && !/[1-9]/.test(ttl)) {
+            // The API takes zero for no expiry.
+            throw new Error('A token must last at least one minute. Leave the field empty for one that never expires.');
+        }
+        const body = {
+            AccessorID,
+            Description: description,
+            Local: isLocal,
+            ...holderOf(grants),
+            ...(ttl.trim() && { ExpirationTTL: goDuration(ttl) }),
+        };
+        const path = (end: string) => withQuery(`/v1/acl/token${end}`, { dc: datacenter });
+        const { value } = await read<Token>(path(''), { method: 'PUT', body }).catch((error: Error) =>
+            error instanceof UnknownOutcome || error.message.includes('AccessorID is already in use')
+                ? read<Token>(path(`/${AccessorID}`)).catch(() => Promise.reject(error))
+                : Promise.reject(error),
+        );
         go(`acls/tokens/${value.AccessorID}`);
         showSecret(value);
     };

@@ -13,7 +13,7 @@ import { PolicyFields } from './PolicyFields';
 import { RulesText } from './RulesText';
 import { UsedBy } from './UsedBy';
 import { useDraft } from './useDraft';
-import { lossText, usesOf, useUses } from './useUses';
+import { lossText, useUses } from './useUses';
 
 const PARENT = { to: 'acls/policies', name: 'Policies' };
 
@@ -50,7 +50,7 @@ export function PolicyPage({ id }: { id: string }): JSX.Element {
                         name={name}
                         path={objectPath('policy', policy.ID, datacenter)}
                         back={PARENT.to}
-                        warning={async () => lossText(await usesOf('policy', policy.ID, name, datacenter))}
+                        warning={() => lossText('policy', policy.ID, name, datacenter)}
                     />
                 )
             }

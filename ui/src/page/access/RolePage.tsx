@@ -12,7 +12,7 @@ import { objectPath } from './objectPath';
 import { RoleFields } from './RoleFields';
 import { UsedBy } from './UsedBy';
 import { useDraft } from './useDraft';
-import { lossText, usesOf, useUses } from './useUses';
+import { lossText, useUses } from './useUses';
 
 const PARENT = { to: 'acls/roles', name: 'Roles' };
 
@@ -46,7 +46,7 @@ export function RolePage({ id }: { id: string }): JSX.Element {
                     name={name}
                     path={objectPath('role', role.ID, datacenter)}
                     back={PARENT.to}
-                    warning={async () => lossText(await usesOf('role', role.ID, name, datacenter))}
+                    warning={() => lossText('role', role.ID, name, datacenter)}
                 />
             }
         >

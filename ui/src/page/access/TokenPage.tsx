@@ -70,7 +70,7 @@ export function TokenPage({ id }: { id: string }): JSX.Element {
                     onChange={(grants) => draft.change(holderOf(grants))}
                 />
             </EditForm>
-            {mayReadRules && <AllRules id={id} version={token.ModifyIndex} />}
+            {mayReadRules && <AllRules id={id} />}
         </Page>
     );
 }

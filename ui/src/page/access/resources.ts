@@ -1,17 +1,3 @@
-import { ApiError, read, withQuery } from '../../api/client';
-import { escapeName, ruleFor } from '../../text/missingRule';
-
-/** The reason for an access decision. The strings may be empty. */
-export interface Explanation {
-    readonly Allowed: boolean;
-    readonly Reason: string;
-    /** The deciding policy and rule. */
-    readonly Policy: string;
-    readonly Rule: string;
-    /** The narrowest rule that would allow the request. */
-    readonly Missing: string;
-}
-
 export interface Resource {
     readonly id: string;
     readonly name: string;
@@ -38,42 +24,3 @@ export const RESOURCES: readonly Resource[] = [
     { id: 'mesh', name: 'Service mesh', levels: BOTH },
     { id: 'peering', name: 'Peering', levels: BOTH },
 ];
-
-interface AccessQuery {
-    readonly resource: Resource;
-    readonly segment: string;
-    /** The token to check. Empty for the current token. */
-    readonly accessor: string;
-    readonly datacenter: string;
-}
-
-/** Checks all access levels of a resource in one request. The results are in the order of the levels. */
-export async function explain(query: AccessQuery): Promise<readonly Explanation[]> {
-    const { resource, segment, accessor, datacenter } = query;
-    const body = resource.levels.map((Access) => ({ Resource: resource.id, Segment: segment, Access }));
-    const path = withQuery('/v1/praetor/explain/access', { dc: datacenter, accessor: accessor || undefined });
-    try {
-        return (await read<readonly Explanation[]>(path, { method: 'POST', body, isRead: true })).value;
-    } catch (error) {
-        // Consul servers cannot explain a decision. They return only allow or deny, and only for the calling token.
-        if (!(error instanceof ApiError && (error.status === 404 || error.status === 501))) {
-            throw error;
-        }
-        if (accessor !== '') {
-            throw new Error('These servers can check access only for the token you are logged in with.');
-        }
-    }
-    const response = await read<readonly { readonly Allow: boolean }[]>(
-        withQuery('/v1/internal/acl/authorize', { dc: datacenter }),
-        { method: 'POST', body, isRead: true },
-    );
-    return response.value.map(({ Allow }, index) => ({
-        Allowed: Allow,
-        Reason: '',
-        Policy: '',
-        Rule: '',
-        Missing: Allow
-            ? ''
-            : ruleFor({ resource: resource.id, access: resource.levels[index] ?? '', name: escapeName(segment) }),
-    }));
-}

@@ -1,6 +1,8 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { BindingRule, Role, Token } from '../../api/acl';
 import { ApiError, read, withQuery } from '../../api/client';
+import { type Live, NOTHING } from '../../api/LiveRead';
+import { useOptional } from '../../api/optional';
 import { useDatacenter } from '../../route/router';
 import { compareTokens } from './tokenName';
 
@@ -14,7 +16,7 @@ export interface Uses {
 
 type Kind = 'policy' | 'role';
 
-export async function usesOf(kind: Kind, id: string, name: string, dc: string): Promise<Uses> {
+async function usesOf(kind: Kind, id: string, name: string, dc: string): Promise<Uses> {
     const list = async <T>(path: string, query: Record<string, string>) =>
         (await read<readonly T[] | null>(withQuery(path, { ...query, dc }))).value ?? [];
     const [tokens, roles, rules] = await Promise.all([
@@ -37,17 +39,20 @@ function noLogins(error: unknown): readonly BindingRule[] {
     throw error;
 }
 
-/** Loads the dependents once per version of a policy or role. Undefined until loaded. */
+/** Loads the dependents once per version of a policy or role. */
 export function useUses(kind: Kind, object: Versioned | undefined): Uses | undefined {
     const datacenter = useDatacenter();
-    const [uses, setUses] = useState<Uses | undefined>(undefined);
+    const [uses, setUses] = useState<Live<Uses>>(NOTHING);
     const { ID = '', Name = '', ModifyIndex = 0 } = object ?? {};
     useEffect(() => {
         if (ModifyIndex > 0) {
-            usesOf(kind, ID, Name, datacenter).then(setUses, () => setUses(undefined));
+            usesOf(kind, ID, Name, datacenter).then(
+                (value) => setUses({ value, error: undefined }),
+                (error) => setUses({ value: undefined, error }),
+            );
         }
     }, [kind, ID, Name, ModifyIndex, datacenter]);
-    return uses;
+    return useOptional(uses);
 }
 
 interface Versioned {
@@ -56,18 +61,22 @@ interface Versioned {
     readonly ModifyIndex: number;
 }
 
-/** Describes the effect of a deletion. Servers unlink a deleted object without warning. */
-export function lossText({ tokens, roles, rules }: Uses): string {
+/** Describes the effect of a deletion, also through roles. Servers unlink a deleted object without warning. */
+export async function lossText(kind: Kind, id: string, name: string, dc: string): Promise<string> {
+    const direct = await usesOf(kind, id, name, dc);
+    const all = [direct, ...(await Promise.all(direct.roles.map((role) => usesOf('role', role.ID, role.Name, dc))))];
+    const tokens = new Set(all.flatMap((uses) => uses.tokens.map((token) => token.AccessorID)));
+    const rules = all.flatMap((uses) => uses.rules);
     const parts = [
-        count(tokens.length, 'token'),
-        count(roles.length, 'role'),
+        count(tokens.size, 'token'),
+        count(direct.roles.length, 'role'),
         rules.length > 0 ? `logins through ${count(rules.length, 'binding rule')}` : '',
     ].filter(Boolean);
     if (parts.length === 0) {
         return 'It is not in use.';
     }
-    const all = parts.length === 1 ? parts[0] : `${parts.slice(0, -1).join(', ')} and ${parts.at(-1)}`;
-    return `Its permissions will be revoked immediately from ${all}.`;
+    const users = parts.length === 1 ? parts[0] : `${parts.slice(0, -1).join(', ')} and ${parts.at(-1)}`;
+    return `Its permissions will be revoked immediately from ${users}.`;
 }
 
 function count(number: number, name: string): string {

@@ -25,7 +25,7 @@ import { InstanceReports, ReportStatus } from '../reports/InstanceReports';
 import { ClusterOwned } from './Badges';
 import { Checks } from './Checks';
 import { InstanceAddress } from './InstanceAddress';
-import { canDrain, combinedHealth, instanceRow } from './instanceRows';
+import { combinedHealth, instanceRow, isChangeable } from './instanceRows';
 import { Lease } from './Lease';
 import { Listing } from './Listing';
 import { Maintenance } from './Maintenance';
@@ -70,11 +70,10 @@ export function Instance(): JSX.Element {
                 )
             }
             actions={
-                row && (
+                row &&
+                isChangeable(row) && (
                     <>
-                        {canDrain(row) && (
-                            <Maintenance node={row.node} id={row.id} instances={[row]} checks={row.checks} />
-                        )}
+                        <Maintenance node={row.node} id={row.id} instances={[row]} checks={row.checks} />
                         <RemoveInstance row={row} />
                     </>
                 )

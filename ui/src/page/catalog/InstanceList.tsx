@@ -1,7 +1,6 @@
 import type { JSX } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import type { Causes } from '../../api/explain';
-import type { Health } from '../../api/records';
 import { type Column, List } from '../../part/List';
 import { Empty } from '../../part/Problem';
 import { Choice, Search } from '../../part/Search';
@@ -15,7 +14,7 @@ import { isAgentless } from '../../text/agentless';
 import { causeOf } from '../../text/checks';
 import { ClusterOwned, Flapping } from './Badges';
 import { InstanceAddress } from './InstanceAddress';
-import { canDrain, combinedHealth, INSTANCE_ORDERS, type InstanceRow, propertiesOfInstance } from './instanceRows';
+import { combinedHealth, INSTANCE_ORDERS, type InstanceRow, isChangeable, propertiesOfInstance } from './instanceRows';
 import { MaintenanceButton, type MaintenanceChange, MaintenanceDialog } from './Maintenance';
 import './catalog.css';
 import './InstanceList.css';
@@ -62,7 +61,7 @@ export function InstanceList({ rows, causes, isOfNode = false }: InstanceListPro
                     rows={shown}
                     columns={[
                         ...columnsOf(causes, isOfNode, isNarrow, hasFailures),
-                        ...(rows.some(canDrain) ? [actions(setChange)] : []),
+                        ...(rows.some(isChangeable) ? [actions(setChange)] : []),
                     ]}
                     keyOf={keyOf}
                     to={addressOfInstance}
@@ -113,7 +112,7 @@ function columnsOf(
             width: isNarrow || !hasFailures ? '124px' : 'minmax(0, 8fr)',
             sort: 'Status',
             onPhone: true,
-            cell: (row) => <State row={row} health={isNarrow ? combinedHealth(row) : row.health} causes={causes} />,
+            cell: (row) => <State row={row} causes={causes} />,
         },
         ...(isOfNode ? [] : [NODE]),
         {
@@ -130,7 +129,7 @@ function actions(onSwitch: (change: MaintenanceChange) => void): Column<Instance
         name: 'Actions',
         width: '88px',
         cell: (row) =>
-            canDrain(row) && (
+            isChangeable(row) && (
                 <span class="instance-actions no-print">
                     <MaintenanceButton
                         node={row.node}
@@ -168,15 +167,12 @@ const NODE: Column<InstanceRow> = {
         ),
 };
 
-/**
- * An instance's health, its duration, and the output of the worst check. On phones, where rows have no node column, it
- * includes the node's health.
- */
-function State({ row, health, causes }: { row: InstanceRow; health: Health; causes: Causes }): JSX.Element {
+/** The health that clients see, which includes the node's, with its duration and the output of the worst check. */
+function State({ row, causes }: { row: InstanceRow; causes: Causes }): JSX.Element {
     const cause = row.worst && causes(row.worst);
     return (
         <>
-            <Status health={health} />
+            <Status health={combinedHealth(row)} />
             {cause && (
                 <span class="duration soft">
                     <Since since={cause.Since} before={cause.Before} />

@@ -1,10 +1,10 @@
 import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { withQuery } from '../../api/client';
-import { useFetched } from '../../api/useFetched';
+import { useFetchedOrError } from '../../api/useFetched';
 import { FactRow } from '../../part/FactRow';
 import { type Column, List } from '../../part/List';
-import { Empty } from '../../part/Problem';
+import { Empty, Problem } from '../../part/Problem';
 import { Visible } from '../../part/Visible';
 import { pathOf } from '../../route/address';
 import { useDatacenter, useParameter } from '../../route/router';
@@ -45,11 +45,14 @@ const COLUMNS: readonly Column<Distance>[] = [
 export function RoundTrips({ node }: { node: string }): JSX.Element | null {
     const dc = useDatacenter();
     const sort = useParameter('sort', 'Time:asc');
-    const places = useFetched<readonly NodeCoordinate[]>(withQuery('/v1/coordinate/nodes', { dc }), node);
+    const { value: places, error } = useFetchedOrError<readonly NodeCoordinate[]>(
+        withQuery('/v1/coordinate/nodes', { dc }),
+        node,
+    );
     const distances = useMemo(() => distancesFrom(node, places ?? []), [places, node]);
     const rows = useRows({ rows: distances, filter: '', propertiesOf, orders: ORDERS, sort: sort[0] });
     if (places === undefined) {
-        return null;
+        return error ? <Problem error={error} /> : null;
     }
     if (distances.length === 0) {
         return (

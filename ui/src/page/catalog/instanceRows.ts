@@ -74,7 +74,7 @@ export function instanceRow({ Node, Service, Checks }: Instance): InstanceRow {
 }
 
 /** A peer manages an imported instance, and the servers manage their own service. */
-export const canDrain = (row: InstanceRow) => !row.isImported && row.service !== 'consul';
+export const isChangeable = (row: InstanceRow) => !row.isImported && row.service !== 'consul';
 
 /** The health that clients see: the worse of the instance's and its node's. */
 export function combinedHealth(row: InstanceRow): Health {

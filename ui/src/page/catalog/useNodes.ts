@@ -1,6 +1,7 @@
 import { useMemo } from 'preact/hooks';
 import { type ApiError, withQuery } from '../../api/client';
 import { useLive } from '../../api/live';
+import { useOptional } from '../../api/optional';
 import type { Check, Node, ServiceSummary } from '../../api/records';
 import { useFetched } from '../../api/useFetched';
 import { usePolled } from '../../api/usePolled';
@@ -52,7 +53,7 @@ export function useNodes(): Nodes {
 
 /** Returns the leader's node name. */
 export function useLeader(dc: string): string | undefined {
-    const { value } = useLive<string>(withQuery('/v1/status/leader', { dc }));
+    const value = useOptional(useLive<string>(withQuery('/v1/status/leader', { dc })));
     const servers = useFetched<readonly Server[]>(withQuery('/v1/catalog/service/consul', { dc }), value);
     const port = value?.slice(value.lastIndexOf(':') + 1);
     const host = value?.slice(0, value.lastIndexOf(':')).replace(/^\[|\]$/g, '');
@@ -62,6 +63,6 @@ export function useLeader(dc: string): string | undefined {
 /** Returns the release of each agent that matches a filter. Gossip covers only the datacenter that serves the UI. */
 export function useVersions(dc: string, filter?: string): ReadonlyMap<string, string> {
     const path = withQuery('/v1/agent/members', { builds: true, filter });
-    const members = usePolled<readonly Member[]>(dc === settings.datacenter ? path : undefined, 30).value;
+    const members = useOptional(usePolled<readonly Member[]>(dc === settings.datacenter ? path : undefined, 30));
     return useMemo(() => new Map(members?.map((member) => [member.Name, memberVersion(member.Tags ?? {})])), [members]);
 }

@@ -1,6 +1,7 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { type ApiError, withQuery } from '../../api/client';
 import { useLive } from '../../api/live';
+import { useOptional } from '../../api/optional';
 import type { Check, ServiceSummary } from '../../api/records';
 import { useFetchedOrError } from '../../api/useFetched';
 import { usePolled } from '../../api/usePolled';
@@ -87,10 +88,11 @@ export function filterForNames(names: readonly string[]): string | undefined {
 export function useServiceRows(names: readonly string[]): (name: string) => ServiceRow | undefined {
     const dc = useDatacenter();
     const filter = filterForNames(names);
-    const { value } = usePolled<readonly ServiceSummary[]>(
+    const polled = usePolled<readonly ServiceSummary[]>(
         names.length === 0 ? undefined : servicesPath(dc, filter),
         filter ? 2 : 10,
     );
+    const value = useOptional(polled);
     const rows = useMemo(() => new Map(value && serviceRows(value, value).map((row) => [row.key, row])), [value]);
     return (name) => rows.get(serviceKey(name));
 }

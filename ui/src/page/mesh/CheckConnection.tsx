@@ -11,7 +11,7 @@ import { Link, useDatacenter, useNavigate, useParameter } from '../../route/rout
 import { toWrite } from '../../session/permissions';
 import { Decision } from './Decision';
 import { deciding, intentionPath } from './intentions';
-import { type Pair, PairFields } from './PairFields';
+import { type Pair, PairFields, trimmed } from './PairFields';
 import { useIntentions } from './useIntentions';
 
 const POLL_SECONDS = 3;
@@ -51,7 +51,8 @@ function PairForm({ initial }: { initial: Pair }): JSX.Element {
             class="card mesh-card stack"
             onSubmit={(event) => {
                 event.preventDefault();
-                go(checkPath(pair.SourceName, pair.DestinationName));
+                const { SourceName, DestinationName } = trimmed(pair);
+                go(checkPath(SourceName, DestinationName));
             }}
         >
             <PairFields value={pair} onChange={setPair} />

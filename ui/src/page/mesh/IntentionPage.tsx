@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { read, withQuery } from '../../api/client';
+import { type ApiError, read, withQuery } from '../../api/client';
 import type { Action, Intention, Permission } from '../../api/mesh';
 import { DeleteButton } from '../../part/DeleteButton';
 import { EditForm } from '../../part/EditForm';
@@ -12,7 +12,7 @@ import { useAddress, useDatacenter } from '../../route/router';
 import { toRead } from '../../session/permissions';
 import { TextField } from './fields';
 import { ALL, deciding, findIntention, serviceLabel } from './intentions';
-import { type Pair, PairFields } from './PairFields';
+import { type Pair, PairFields, trimmed } from './PairFields';
 import { NEW_PERMISSION, PermissionFields } from './PermissionFields';
 import { useIntentions } from './useIntentions';
 
@@ -61,10 +61,11 @@ export function NewIntention(): JSX.Element {
     const { query } = useAddress();
     const dc = useDatacenter();
     const save = useSave();
-    const [pair, setPair] = useState<Pair>({
+    const [typed, setTyped] = useState<Pair>({
         SourceName: query.get('source') ?? '',
         DestinationName: query.get('destination') ?? '',
     });
+    const pair = trimmed(typed);
     const [draft, setDraft] = useState(draftOf({ Action: 'allow' }));
     const create = async () => {
         // The endpoint would silently replace an existing intention.
@@ -92,7 +93,7 @@ export function NewIntention(): JSX.Element {
                 segment={pair.DestinationName}
                 isSegmentEntered
             >
-                <PairFields value={pair} onChange={setPair} />
+                <PairFields value={typed} onChange={setTyped} />
                 <p class="soft">
                     Enter {ALL} for all services. A name takes precedence over {ALL}.
                 </p>
@@ -107,7 +108,7 @@ export function IntentionPage(): JSX.Element {
     const { value, error } = useIntentions();
     const found = value && findIntention(value, first, second);
     if (found) {
-        return <Editor key={titleOf(found)} intention={found} all={value} />;
+        return <Editor key={titleOf(found)} intention={found} all={value} error={error} />;
     }
     return (
         <Page title="Intention" parent={PARENT}>
@@ -124,13 +125,19 @@ export function IntentionPage(): JSX.Element {
     );
 }
 
-function Editor({ intention, all }: { intention: Intention; all: readonly Intention[] }): JSX.Element {
+interface EditorProps {
+    readonly intention: Intention;
+    readonly all: readonly Intention[];
+    readonly error: ApiError | undefined;
+}
+
+function Editor({ intention, all, error }: EditorProps): JSX.Element {
     const dc = useDatacenter();
     const save = useSave();
     const stored = draftOf(intention);
     // Intentions with the same destination share an index, so concurrent changes are detected by content.
     const [edit, setEdit] = useState<{ base: Draft; draft: Draft }>();
-    const changed = edit && !isSame(edit.base, edit.draft) ? edit : undefined;
+    const changed = edit && !isSame(edit.base, edit.draft) && !isSame(stored, edit.draft) ? edit : undefined;
     const draft = changed?.draft ?? stored;
     const permission = { resource: 'intention', segment: intention.DestinationName };
     const warning = async () => {
@@ -159,6 +166,7 @@ function Editor({ intention, all }: { intention: Intention; all: readonly Intent
                 />
             }
         >
+            {error && <Problem error={error} />}
             {manager && (
                 <p class="partial text">This intention is managed by {manager}, which may overwrite your changes.</p>
             )}

@@ -2,7 +2,7 @@ import type { JSX, TargetedPointerEvent } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import { withUnit } from '../../../text/numbers';
 import { labelsOf, stack } from './layers';
-import type { Series } from './provider';
+import type { Series } from './providerApi';
 import './Chart.css';
 
 const WIDTH = 600;

@@ -4,7 +4,8 @@ import { read, withQuery } from '../../../api/client';
 import { FactRow } from '../../../part/FactRow';
 import { useDatacenter } from '../../../route/router';
 import { Chart } from './Chart';
-import { metricsProvider, type Series, type Stat } from './provider';
+import { metricsProvider } from './provider';
+import type { Series, Stat } from './providerApi';
 import './Metrics.css';
 
 interface MetricsData {

@@ -1,4 +1,4 @@
-import type { Series } from './provider';
+import type { Series } from './providerApi';
 
 /** One series as an area stacked on the previous ones. */
 export interface Layer {

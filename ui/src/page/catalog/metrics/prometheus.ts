@@ -1,5 +1,5 @@
 import { shortNumber, shortTime, withUnit } from '../../../text/numbers';
-import type { Provider, ProviderOptions, Series, Stat } from './provider';
+import type { Provider, ProviderOptions, Series, Stat } from './providerApi';
 
 /** Queries Prometheus for Envoy metrics, using the labels that Consul's Envoy configuration adds. */
 
