@@ -25,7 +25,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        # A test stage builds the project first. The gate omits `spring` and `browser` to save time, but here they run in parallel.
+        # A test stage builds the project first. The gate omits `spring` and most of `browser` to save time, but here they run in parallel.
         stages: [lint, verify, modules spring seeds, transcripts, browser, faults, end-to-end]
     steps:
       - name: Install git, without which the checkout has no history

@@ -66,3 +66,14 @@ export async function fillAccess(agent: Agent): Promise<void> {
         BindName: 'catalog-read',
     });
 }
+
+export interface CreatedToken {
+    readonly AccessorID: string;
+    readonly SecretID: string;
+}
+
+/** Creates a token with a new policy, which has the same name. */
+export async function createToken(agent: Agent, Name: string, Rules: string): Promise<CreatedToken> {
+    await agent.put('/v1/acl/policy', { Name, Rules });
+    return JSON.parse(await agent.put('/v1/acl/token', { Description: Name, Policies: [{ Name }] }));
+}

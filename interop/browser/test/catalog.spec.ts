@@ -58,3 +58,21 @@ test('the overview shows three servers, the leader and the failure tolerance', a
     await expect(servers.getByText(/can tolerate one server failure/i)).toBeVisible();
     await checkAppearance(page, 'overview-three-servers');
 });
+
+test('an instance on a drained node is in maintenance, and a server cannot be removed', async ({ page, launch }) => {
+    const agent = await launch({ node: 'server-1' });
+    await agent.ready();
+    await agent.put('/v1/agent/service/register', { Name: 'web' });
+    await agent.put('/v1/agent/maintenance?enable=true');
+    for (const path of ['services/web', 'nodes/server-1/service-instances']) {
+        await page.goto(`${agent.url}/ui/dc1/${path}`);
+        const row = page.getByRole('row', { name: /^web/ });
+        await expect(row).toContainText(/Maintenance\s*for/);
+        await expect(row).not.toContainText('Passing');
+    }
+    await checkAppearance(page, 'drained-node-instances');
+
+    await page.goto(`${agent.url}/ui/dc1/services/consul/instances/server-1/consul`);
+    await expect(page.getByRole('link', { name: /Health checks/ })).toBeVisible();
+    await expect(page.getByRole('button', { name: 'Remove' })).toHaveCount(0);
+});

@@ -97,3 +97,25 @@ test('an OIDC login works under a path prefix', async ({ page, launch }) => {
         proxy.close();
     }
 });
+
+test('an OIDC login keeps a draft, by using a second window', async ({ page, context, aclAgent, watch }) => {
+    watch.expect(/status of 403/);
+    const exact = '/v1/connect/intentions/exact?source=web&destination=db';
+    await addMethod(aclAgent, 'sso', '', `${aclAgent.url}/ui/oidc/callback`);
+    await aclAgent.put(exact, { Action: 'allow' });
+    await page.goto(`${aclAgent.url}/ui/dc1/intentions/web/db`);
+    await chooseMethod(page, 'sso');
+    await page.getByRole('link', { name: 'Allow' }).click();
+    await page.getByLabel('Description').fill('kept');
+    const [token] = await aclAgent.get<readonly { AccessorID: string }[]>('/v1/acl/tokens?authmethod=sso');
+    await aclAgent.send('DELETE', `/v1/acl/token/${token?.AccessorID}`);
+
+    await page.getByRole('main').getByRole('button', { name: 'Log in' }).click();
+    const opening = context.waitForEvent('page');
+    await page.getByRole('button', { name: 'Log in with sso' }).click();
+    const login = await opening;
+    await Promise.all([login.waitForEvent('close'), login.getByRole('link', { name: 'Allow' }).click()]);
+    await page.getByRole('button', { name: 'Save' }).click();
+    await expect(page.getByText('Saved.')).toBeVisible();
+    expect(await aclAgent.get(exact)).toMatchObject({ Description: 'kept' });
+});

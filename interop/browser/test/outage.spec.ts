@@ -66,3 +66,42 @@ test('without a leader, pages show the last known state and then recover', async
     await expect(() => register(follower, instance('web-1', 'basket', 'passing'))).toPass();
     await expect(page.getByRole('row', { name: /basket/ })).toBeVisible();
 });
+
+test('many visible windows leave the browser enough connections', async ({ context, agent }) => {
+    const pages: Page[] = [];
+    for (let count = 0; count < 4; count += 1) {
+        const page = await context.newPage();
+        pages.push(page);
+        await page.goto(`${agent.url}/ui/dc1/services`);
+        await expect(page.getByRole('row', { name: /consul/ })).toBeVisible();
+    }
+    for (const page of pages) {
+        // A probe that has to wait for a connection is abandoned before its response.
+        await page.waitForResponse('**/v1/health/node/-*', { timeout: 20_000 });
+        await expect(banner(page)).toHaveCount(0);
+    }
+    await register(agent, instance('new-1', 'aardvark', 'critical'));
+    for (const page of pages) {
+        await expect(page.getByRole('row', { name: /aardvark/ })).toContainText('Down');
+    }
+});
+
+test('a failed request for a part of a page is reported and repeated', async ({ page, agent, watch }) => {
+    watch.expect(/status of 500|ERR_CONNECTION_RESET/);
+    const note = page.getByText('This page is incomplete');
+    for (const endpoint of ['config-reports', 'backup', 'history']) {
+        await page.route(`**/v1/praetor/${endpoint}?*`, (route) => route.fulfill({ status: 500, body: endpoint }));
+        await page.goto(`${agent.url}/ui/dc1/overview`);
+        await expect(note).toContainText(endpoint);
+        await page.unrouteAll();
+    }
+    await expect(note).toHaveCount(0);
+
+    await page.route('**/v1/coordinate/nodes*', (route) => route.abort('connectionreset'));
+    await page.route('**/v1/status/leader*', (route) => route.fulfill({ status: 500, body: 'rpc error' }));
+    await page.goto(`${agent.url}/ui/dc1/nodes/server-1/round-trip-time`);
+    await expect(page.getByRole('alert')).toContainText('Cannot reach the agent');
+    await checkAppearance(page, 'incomplete-page');
+    await page.unrouteAll();
+    await expect(page.getByRole('alert')).toHaveCount(0);
+});

@@ -1,8 +1,10 @@
+import { spawnSync } from 'node:child_process';
 import type { Page } from '@playwright/test';
 import { READER, ROOT } from '../data/access';
 import { instance, register } from '../data/catalog';
 import { fillIncident } from '../data/incident';
 import { checkAppearance, fitsInAllWidths } from '../support/appearance';
+import { EXECUTABLE } from '../support/executable';
 import { expect, logIn, test } from '../support/test';
 
 const verdict = (page: Page) => page.getByRole('region', { name: 'Verdict' });
@@ -168,4 +170,47 @@ test('the link of the demo logs in once, and leaves other tokens alone', async (
         await expect(self(link)).rejects.toThrow('ACL not found');
     }
     expect(exposed.join()).not.toContain(link);
+});
+
+test('the overview and status list every cause, and blame no healthy node', async ({ page, launch }) => {
+    const agent = await launch({ node: 'server-1' });
+    await agent.ready();
+    await register(agent, instance('n1', 'cart', 'critical', 'certificate expired'));
+    await register(agent, instance('n1', 'mail', 'critical', 'queue is full'));
+    await register(agent, instance('n1', 'shop', 'critical', 'no database'));
+    const causes = page.getByRole('list', { name: 'Causes' }).getByRole('listitem');
+    await page.goto(`${agent.url}/ui/dc1/overview`);
+    await expect(causes).toHaveText([/cart.*certificate expired/, /shop.*no database/, /mail.*queue is full/]);
+    const since = causes.filter({ hasText: 'no database' }).locator('time');
+    const began = (await since.getAttribute('datetime')) ?? '';
+
+    await register(agent, instance('a1', 'shop', 'critical', 'out of memory'));
+    await register(agent, instance('a2', 'shop', 'critical', 'no database'));
+    await expect(causes.filter({ hasText: /shop0 of 3/ })).toHaveText([/no database/, /out of memory/]);
+    await expect(causes.filter({ hasText: 'out of memory' }).locator('time')).toBeVisible();
+    await expect(since).toHaveAttribute('datetime', began);
+    await checkAppearance(page, 'overview-causes');
+
+    const { stdout } = spawnSync(EXECUTABLE, ['status', `-http-addr=${agent.url}`], { encoding: 'utf8' });
+    expect(stdout.split('\n').filter((line) => line.startsWith('shop '))).toEqual([
+        expect.stringContaining('out of memory'),
+        expect.stringContaining('no database'),
+    ]);
+});
+
+test('a dead server shows no last contact', async ({ page, launch }) => {
+    const start = (node: string, ...flags: string[]) => launch({ node, flags: ['-server', '-ui', ...flags] });
+    const first = await start('server-1', '-bootstrap');
+    await first.ready();
+    await first.put('/v1/operator/autopilot/configuration', {
+        ...(await first.get<object>('/v1/operator/autopilot/configuration')),
+        CleanupDeadServers: false,
+    });
+    const second = await start('server-2', `-retry-join=${first.lanAddress}`, '-hcl=read_replica = true');
+    await page.goto(`${first.url}/ui/dc1/overview`);
+    const row = page.getByRole('list', { name: 'Servers' }).getByRole('listitem').filter({ hasText: 'server-2' });
+    await expect(row).toContainText(/Passing.*last\scontact/, { timeout: 60_000 });
+    await second.kill();
+    await expect(row).toContainText('unhealthy', { timeout: 60_000 });
+    await expect(row).not.toContainText('contact');
 });

@@ -29,12 +29,13 @@ import org.xml.sax.SAXException;
 /**
  * Runs the Playwright tests of the web UI and the manual's site in {@code interop/browser}, and reports each as a test.
  * Screenshots and failure artifacts go to {@code interop/target/browser}. Needs the {@code browser} profile, Node and
- * Chromium.
+ * Chromium. {@code -Dpraetor.browser.grep} selects tests by title or tag.
  */
 @Tag("slow")
 class BrowserTest {
 
     private static final long TIMEOUT_MINUTES = 15;
+    private static final String SELECTED = System.getProperty("praetor.browser.grep", ".");
     private static final Path TESTS = Executable.root().resolve("interop/browser");
     private static final Path RESULTS = Executable.root().resolve("interop/target/browser");
 
@@ -79,7 +80,7 @@ class BrowserTest {
 
     private static Run runTests(WarmLauncher launcher) throws IOException, InterruptedException {
         Path output = RESULTS.resolve("printed.txt");
-        ProcessBuilder builder = new ProcessBuilder("npx", "playwright", "test", "--forbid-only")
+        ProcessBuilder builder = new ProcessBuilder("npx", "playwright", "test", "--forbid-only", "--grep", SELECTED)
                 .directory(TESTS.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile());
