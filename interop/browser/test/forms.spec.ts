@@ -46,6 +46,8 @@ test('forms keep their drafts through an expired login', async ({ page, aclAgent
         await expect(page.getByRole('heading', { name: 'Your token is no longer valid' })).toHaveCount(0);
         await submit.click();
         await expect(async () => expect(JSON.stringify(await aclAgent.get(stored))).toContain(text)).toPass();
+        // The count of logouts would void the next login.
+        await page.evaluate(() => localStorage.clear());
     }
 });
 

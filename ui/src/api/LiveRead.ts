@@ -136,10 +136,9 @@ export class LiveRead {
                 }
                 failures += 1;
                 const error = cause instanceof ApiError ? cause : new ApiError(0, String(cause));
-                const isTransient = error.status === 0 || error.status === 429 || error.status >= 500;
                 const isHeld = this.environment.hasDraft() && denialKind(error.message) === 'token-lost';
                 this.index = 0;
-                this.notify({ value: isTransient || isHeld ? this.state.value : undefined, error });
+                this.notify({ value: error.isTransient || isHeld ? this.state.value : undefined, error });
                 const backoff = Math.min(MAX_BACKOFF, 500 * 2 ** failures);
                 await this.environment.pause(backoff * (0.75 + Math.random() / 2), signal);
             }

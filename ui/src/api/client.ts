@@ -17,6 +17,11 @@ export class ApiError extends Error {
     get isDenied(): boolean {
         return this.status === 403 || this.status === 401;
     }
+
+    /** Whether a retry may succeed. */
+    get isTransient(): boolean {
+        return this.status === 0 || (this.status >= 429 && !isUnsupported(this));
+    }
 }
 
 /** A write that got no response from the agent, so the servers may have applied it. */

@@ -1,5 +1,5 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
-import { type ApiError, isUnsupported } from './client';
+import type { ApiError } from './client';
 import type { Live } from './LiveRead';
 
 /** The errors of the requests that the page is shown without. */
@@ -11,8 +11,7 @@ let onChange: (() => void) | undefined;
  * frame reports a failure, unless the data does not exist for this token or cluster.
  */
 export function useOptional<T>({ value, error }: Live<T>): T | undefined {
-    const isFailure = error && !isUnsupported(error) && (error.status === 0 || error.status >= 429);
-    const failure = isFailure ? error : undefined;
+    const failure = error?.isTransient ? error : undefined;
     useLayoutEffect(() => {
         if (failure === undefined) {
             return undefined;

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
 import { useSession } from '../session/useSession';
-import { ApiError, isUnsupported, read } from './client';
+import { read } from './client';
 import { type Live, NOTHING } from './LiveRead';
 import { useOptional } from './optional';
 import { withTimeout } from './poll';
@@ -13,11 +13,6 @@ interface State<T> {
 }
 
 const TIMEOUT_SECONDS = 30;
-
-/** Whether a retry may succeed. */
-function isTransient(error: unknown): boolean {
-    return error instanceof ApiError && (error.status === 0 || error.status >= 429) && !isUnsupported(error);
-}
 
 /**
  * Loads a path once, and again whenever `trigger` changes. Use it for endpoints that do not support blocking queries or
@@ -48,7 +43,7 @@ export function useFetchedOrError<T>(path: string | undefined, trigger: unknown,
                         (error) => {
                             if (!signal.aborted) {
                                 setState({ key, live: { value: undefined, error } });
-                                isTransient(error) && next.trigger();
+                                error.isTransient && next.trigger();
                             }
                         },
                     ),

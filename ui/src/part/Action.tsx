@@ -66,7 +66,9 @@ function ActionButton({ denial, type, classes, title, disabled, onClick, childre
             const fitsBelow = bottom + GAP + tip.offsetHeight < window.innerHeight;
             tip.style.top = `${fitsBelow ? bottom + GAP : top - GAP - tip.offsetHeight}px`;
             tip.style.left = `${Math.max(GAP, right - tip.offsetWidth)}px`;
-            window.addEventListener('scroll', hide, { once: true, capture: true });
+            for (const name of ['scroll', 'pointerdown']) {
+                window.addEventListener(name, hide, { once: true, capture: true });
+            }
         }
     };
     const isRunning = useRef(false);
@@ -103,9 +105,10 @@ function ActionButton({ denial, type, classes, title, disabled, onClick, childre
                     show(event);
                 }}
                 onFocus={show}
-                onMouseEnter={show}
+                onPointerEnter={show}
                 onBlur={hide}
-                onMouseLeave={hide}
+                // A finger leaves as soon as it has tapped.
+                onPointerLeave={(event) => event.pointerType === 'mouse' && hide()}
                 onKeyDown={(event) => event.key === 'Escape' && hide()}
             >
                 {children}

@@ -72,7 +72,7 @@ export function Problem({ error }: { error: ApiError }): JSX.Element {
         <div class="empty card" role="alert">
             <h2>{error.status === 0 ? 'Cannot reach the agent' : 'Failed to load'}</h2>
             <p class="soft text">{error.message}</p>
-            {(error.status === 0 || error.status >= 500) && <p class="soft">Retrying automatically.</p>}
+            {error.isTransient && <p class="soft">Retrying automatically.</p>}
         </div>
     );
 }

@@ -1,6 +1,8 @@
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { request, withQuery } from '../../api/client';
+import { type Live, NOTHING } from '../../api/LiveRead';
+import { useOptional } from '../../api/optional';
 import { poll, withTimeout } from '../../api/poll';
 import { useDatacenter } from '../../route/router';
 import './Badges.css';
@@ -30,17 +32,13 @@ export function Flapping(): JSX.Element {
 /** Appears while the protect threshold overrides a service's health filter. */
 export function Protected({ service }: { service: string }): JSX.Element | null {
     const path = withQuery('/v1/praetor/health', { dc: useDatacenter(), service, passing: true, count: true });
-    const [isProtected, setProtected] = useState(false);
+    const [state, setState] = useState<Live<boolean>>(NOTHING);
+    const isProtected = useOptional(state);
     useEffect(() => {
         const end = new AbortController();
         const load = async (signal: AbortSignal) =>
             (await request(path, { signal })).headers.has('X-Praetor-Protected');
-        void poll(
-            (signal) => withTimeout(load, TIMEOUT_SECONDS, signal),
-            ({ value }) => setProtected(value === true),
-            POLL_SECONDS,
-            end.signal,
-        );
+        void poll((signal) => withTimeout(load, TIMEOUT_SECONDS, signal), setState, POLL_SECONDS, end.signal);
         return () => end.abort();
     }, [path]);
     return isProtected ? (

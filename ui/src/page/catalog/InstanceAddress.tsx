@@ -1,6 +1,7 @@
 import type { JSX } from 'preact';
 import { withQuery } from '../../api/client';
 import type { ApiGateway } from '../../api/gateways';
+import { useOptional } from '../../api/optional';
 import { usePolled } from '../../api/usePolled';
 import { Copy } from '../../part/Copy';
 import { useDatacenter } from '../../route/router';
@@ -12,7 +13,9 @@ export function InstanceAddress({ row }: { row: InstanceRow }): JSX.Element {
     const path = withQuery(`/v1/config/${row.kind}`, { dc: useDatacenter() });
     const entries = usePolled<readonly ApiGateway[]>(hasListeners(row.kind) && !row.isImported ? path : undefined, 15);
     const [port, ...others] = new Set(
-        entries.value?.find(({ Name }) => Name === row.service)?.Listeners?.map(({ Port }) => Port),
+        useOptional(entries)
+            ?.find(({ Name }) => Name === row.service)
+            ?.Listeners?.map(({ Port }) => Port),
     );
     const address = placeOf(row.address, port);
     const text = [address, ...others].join(', :');

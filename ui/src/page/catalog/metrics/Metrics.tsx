@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { read, withQuery } from '../../../api/client';
+import { ApiError, read, withQuery } from '../../../api/client';
 import { FactRow } from '../../../part/FactRow';
 import { useDatacenter } from '../../../route/router';
 import { Chart } from './Chart';
@@ -24,11 +24,12 @@ export function Metrics({ service }: { service: string }): JSX.Element | null {
     useEffect(() => {
         let isOver = false;
         let timer: ReturnType<typeof setTimeout>;
-        const protocol = protocolOf(service, dc);
+        let protocol: string | undefined;
         const again = async () => {
             if (document.visibilityState === 'visible') {
                 try {
-                    const next = await loadMetrics(service, dc, await protocol);
+                    protocol ??= await protocolOf(service, dc);
+                    const next = await loadMetrics(service, dc, protocol);
                     if (!isOver) {
                         setMetrics(next);
                         setError('');
@@ -76,7 +77,10 @@ async function protocolOf(service: string, dc: string): Promise<string> {
     const path = withQuery(`/v1/internal/ui/service-topology/${encodeURIComponent(service)}`, { dc, kind: '' });
     try {
         return (await read<{ Protocol?: string }>(path)).value.Protocol ?? '';
-    } catch {
+    } catch (error) {
+        if (error instanceof ApiError && error.isTransient) {
+            throw error;
+        }
         // Providers treat an unknown protocol as TCP.
         return '';
     }
