@@ -91,7 +91,7 @@ public final class Agent implements AutoCloseable {
      * @throws StartException if a port is in use, a definition is invalid or the Raft log on disk is unusable
      */
     public static Agent start(RuntimeConfig config, String nodeId, HostContext host) throws StartException {
-        return start(config, nodeId, TlsModule.load(config, ""), host);
+        return start(config, nodeId, TlsModule.load(config), host);
     }
 
     /**

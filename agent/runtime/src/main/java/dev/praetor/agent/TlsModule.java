@@ -21,20 +21,25 @@ final class TlsModule {
                 agent.metrics);
         agent.lifecycle.onStart(Start.PREPARE, expiry::begin);
         agent.lifecycle.onValidatedReload(changed -> {
-            AgentTls certificates = load(changed, "Failed reloading tls configuration: ");
+            Runnable switchCertificates;
+            try {
+                switchCertificates = agent.tls.prepareReload(changed);
+            } catch (TlsException e) {
+                throw new StartException("Failed reloading tls configuration: " + e.getMessage());
+            }
             return () -> {
-                agent.tls.replaceWith(certificates);
+                switchCertificates.run();
                 expiry.warn();
             };
         });
         return expiry;
     }
 
-    static AgentTls load(RuntimeConfig config, String errorPrefix) throws StartException {
+    static AgentTls load(RuntimeConfig config) throws StartException {
         try {
             return AgentTls.load(config);
         } catch (TlsException e) {
-            throw new StartException(errorPrefix + e.getMessage());
+            throw new StartException(String.valueOf(e.getMessage()));
         }
     }
 }

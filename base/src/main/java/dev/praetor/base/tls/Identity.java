@@ -14,6 +14,7 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 
 /**
  * A certificate chain and the private key of its leaf, which one side of a connection presents. Immutable.
@@ -38,7 +39,15 @@ public record Identity(List<X509Certificate> chain, PrivateKey key) {
      * @throws TlsException with Go's message
      */
     public static Identity load(String certificateFile, String keyFile) throws TlsException {
-        return of(PemFiles.read(certificateFile), PemFiles.read(keyFile));
+        return load(certificateFile, keyFile, Set.of());
+    }
+
+    /**
+     * Like {@link #load(String, String)}, but skips the costly check that the key matches the certificate if the files
+     * contain one of the {@code verified} identities.
+     */
+    public static Identity load(String certificateFile, String keyFile, Set<Identity> verified) throws TlsException {
+        return of(PemFiles.read(certificateFile), PemFiles.read(keyFile), verified);
     }
 
     /**
@@ -47,6 +56,10 @@ public record Identity(List<X509Certificate> chain, PrivateKey key) {
      * @throws TlsException with Go's message
      */
     public static Identity of(byte[] certificates, byte[] key) throws TlsException {
+        return of(certificates, key, Set.of());
+    }
+
+    private static Identity of(byte[] certificates, byte[] key, Set<Identity> verified) throws TlsException {
         List<X509Certificate> chain = chain(PemBlock.all(certificates));
         PemBlock block = keyBlock(PemBlock.all(key));
         PublicKey expected = chain.getFirst().getPublicKey();
@@ -54,10 +67,11 @@ public record Identity(List<X509Certificate> chain, PrivateKey key) {
         if (!algorithm(parsed.getAlgorithm()).equals(algorithm(expected.getAlgorithm()))) {
             throw new TlsException("tls: private key type does not match public key type");
         }
-        if (!isKeyPair(parsed, expected)) {
+        Identity identity = new Identity(chain, parsed);
+        if (!verified.contains(identity) && !isKeyPair(parsed, expected)) {
             throw new TlsException("tls: private key does not match public key");
         }
-        return new Identity(chain, parsed);
+        return identity;
     }
 
     private static List<X509Certificate> chain(List<PemBlock> blocks) throws TlsException {

@@ -2,7 +2,6 @@ package dev.praetor.agent.join;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.agent.config.RuntimeConfig;
-import dev.praetor.agent.tls.AgentTls;
 import dev.praetor.base.pki.Certificate;
 import dev.praetor.base.pki.KeySpec;
 import dev.praetor.base.pki.SigningKey;
@@ -149,7 +148,7 @@ final class CertificateRenewal implements Routine {
 
     private void loadFiles() throws IOException {
         try {
-            agent.tls().replaceWith(AgentTls.load(agent.config().get()));
+            agent.tls().prepareReload(agent.config().get()).run();
         } catch (TlsException e) {
             throw new IOException(e.getMessage(), e);
         }

@@ -237,7 +237,7 @@ public final class AgentProcess {
             enrollment.enroll();
             clusterSettings = enrollment.configFile();
             RuntimeConfig config = load();
-            tls.replaceWith(AgentTls.load(config));
+            tls.prepareReload(config).run();
             return serve(config, nodeId, tls, logs, agent -> agent.renew(enrollment));
         } catch (StartException | TlsException | RpcException e) {
             return failedStart(String.valueOf(e.getMessage()));

@@ -20,8 +20,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -70,13 +74,50 @@ public final class AgentTls {
         }
     }
 
-    /** The contents of the configured files. */
+    /** The settings that affect TLS. */
+    private record Settings(
+            TlsConfig tls,
+            String datacenter,
+            String domain,
+            boolean enrolls,
+            boolean autoConfig,
+            String enrollmentDirectory,
+            boolean servesGrpc,
+            boolean servesHttps,
+            boolean http2) {
+
+        static Settings of(RuntimeConfig config) {
+            String domain = config.get(DnsKeys.DOMAIN);
+            return new Settings(
+                    config.tls(),
+                    config.node().datacenter(),
+                    domain.endsWith(".") ? domain.substring(0, domain.length() - 1) : domain,
+                    AgentTls.enrolls(config),
+                    config.get(EnrollmentKeys.AUTO_CONFIG_ENABLED),
+                    config.get(EnrollmentKeys.DIRECTORY),
+                    !config.network().grpcTls().isEmpty(),
+                    !config.network().https().isEmpty(),
+                    config.get(HttpKeys.ENABLE_HTTP2));
+        }
+    }
+
+    /** The settings and the contents of the configured files. */
     private record Configured(
-            RuntimeConfig config,
+            Settings settings,
             Material internal,
             Material grpc,
             Material https,
-            @Nullable ClusterTrust trust) {}
+            @Nullable ClusterTrust trust) {
+
+        Stream<Identity> identities() {
+            return Stream.of(internal, grpc, https).map(Material::identity).filter(Objects::nonNull);
+        }
+
+        /** The system's CAs are read on first use, so a reload cannot tell whether they have changed. */
+        boolean usesSystemCas() {
+            return settings.tls().forChecks() && internal.cas().isEmpty();
+        }
+    }
 
     /** The TLS configurations that result from the files and the cluster's material. */
     private record Loaded(
@@ -106,12 +147,25 @@ public final class AgentTls {
      * @throws TlsException with Consul's message, if a file is unusable
      */
     public static AgentTls load(RuntimeConfig config) throws TlsException {
-        return new AgentTls(build(read(config), AutoTls.NONE));
+        return new AgentTls(build(read(Settings.of(config), Stream.empty()), AutoTls.NONE));
     }
 
-    /** Switches to the certificates that {@code other} loaded. */
-    public synchronized void replaceWith(AgentTls other) {
-        loaded = loaded.auto().equals(AutoTls.NONE) ? other.loaded : rebuild(other.loaded.configured(), loaded.auto());
+    /**
+     * Reads the files again, and returns an action that switches to them. If their contents and the settings are
+     * unchanged, nothing is rebuilt.
+     *
+     * @throws TlsException with Consul's message, if a file is unusable
+     */
+    public Runnable prepareReload(RuntimeConfig config) throws TlsException {
+        Loaded before = loaded;
+        Configured configured = read(Settings.of(config), before.configured().identities());
+        boolean unchanged = configured.equals(before.configured()) && !configured.usesSystemCas();
+        Loaded after = unchanged ? before : build(configured, before.auto());
+        return () -> switchTo(after);
+    }
+
+    private synchronized void switchTo(Loaded next) {
+        loaded = loaded.auto().equals(next.auto()) ? next : rebuild(next.configured(), loaded.auto());
     }
 
     /** Switches to a client agent's new certificate or roots. */
@@ -196,22 +250,22 @@ public final class AgentTls {
         return loaded.internal().hasCertificate();
     }
 
-    private static Configured read(RuntimeConfig runtimeConfig) throws TlsException {
-        TlsConfig config = runtimeConfig.tls();
-        boolean enrolls = enrolls(runtimeConfig);
-        ClusterTrust trust = readTrust(runtimeConfig);
+    private static Configured read(Settings settings, Stream<Identity> inUse) throws TlsException {
+        TlsConfig config = settings.tls();
+        boolean enrolls = settings.enrolls();
+        ClusterTrust trust = readTrust(settings.enrollmentDirectory());
+        Set<Identity> verified = inUse.collect(Collectors.toCollection(HashSet::new));
         // A listener with its own ca_file does not use the cluster CA.
         String clusterCa = config.internalRpc().caFile();
         return new Configured(
-                runtimeConfig,
-                material(config.internalRpc(), enrolls, trust),
-                material(config.grpc(), enrolls, config.grpc().caFile().equals(clusterCa) ? trust : null),
-                material(config.https(), enrolls, config.https().caFile().equals(clusterCa) ? trust : null),
+                settings,
+                material(config.internalRpc(), enrolls, trust, verified),
+                material(config.grpc(), enrolls, config.grpc().caFile().equals(clusterCa) ? trust : null, verified),
+                material(config.https(), enrolls, config.https().caFile().equals(clusterCa) ? trust : null, verified),
                 trust);
     }
 
-    private static @Nullable ClusterTrust readTrust(RuntimeConfig config) throws TlsException {
-        String directory = config.settings().get(EnrollmentKeys.DIRECTORY);
+    private static @Nullable ClusterTrust readTrust(String directory) throws TlsException {
         try {
             return directory.isEmpty() ? null : new TrustFile(Path.of(directory)).read();
         } catch (IOException e) {
@@ -226,15 +280,14 @@ public final class AgentTls {
     }
 
     private static Loaded build(Configured configured, AutoTls auto) throws TlsException {
-        RuntimeConfig runtimeConfig = configured.config();
-        TlsConfig config = runtimeConfig.tls();
+        Settings settings = configured.settings();
+        TlsConfig config = settings.tls();
         Material internal = configured.internal();
         Material grpc = configured.grpc();
         Material https = configured.https();
         // Skip the TLS setup if the port is disabled.
-        Material grpcMaterial = runtimeConfig.network().grpcTls().isEmpty()
-                ? new Material(null, List.of())
-                : grpc.with(auto, config.grpc().useAutoCert());
+        Material grpcMaterial =
+                settings.servesGrpc() ? grpc.with(auto, config.grpc().useAutoCert()) : new Material(null, List.of());
         Material forChecks = internal.with(auto, true);
         CheckTls checks = config.forChecks()
                 ? CheckTls.of(
@@ -244,12 +297,12 @@ public final class AgentTls {
                 : CheckTls.PLAIN;
         InternalTls rpc = InternalTls.of(
                 config,
-                runtimeConfig.node().datacenter(),
-                domain(runtimeConfig.get(DnsKeys.DOMAIN)),
+                settings.datacenter(),
+                settings.domain(),
                 internal.identity(),
                 internal.cas(),
                 auto,
-                enrolls(runtimeConfig),
+                settings.enrolls(),
                 TlsLibrary::fastest);
         List<CertificateExpiry> expiries = Stream.of(
                         internal.expiries(config.internalRpc()),
@@ -257,43 +310,35 @@ public final class AgentTls {
                         https.expiries(config.https()))
                 .flatMap(List::stream)
                 .map(expiry -> expiry.enrolledIn(
-                        runtimeConfig.settings().get(EnrollmentKeys.DIRECTORY),
-                        config.internalRpc().caFile()))
+                        settings.enrollmentDirectory(), config.internalRpc().caFile()))
                 .distinct()
                 .toList();
+        List<String> httpsProtocols =
+                settings.http2() ? List.of(ServerTls.HTTP_2, ServerTls.HTTP_1) : List.of(ServerTls.HTTP_1);
         return new Loaded(
                 configured,
                 auto,
-                https.with(auto, !runtimeConfig.network().https().isEmpty())
-                        .serverTls(httpsProtocols(runtimeConfig), config.https()),
+                https.with(auto, settings.servesHttps()).serverTls(httpsProtocols, config.https()),
                 grpcMaterial.serverTls(List.of(ServerTls.HTTP_2), config.grpc()),
                 checks,
                 rpc,
-                Lists.concat(expiries, issuedExpiry(runtimeConfig, auto)));
+                Lists.concat(expiries, issuedExpiry(settings, auto)));
     }
 
-    private static List<CertificateExpiry> issuedExpiry(RuntimeConfig config, AutoTls auto) {
+    private static List<CertificateExpiry> issuedExpiry(Settings settings, AutoTls auto) {
         Identity issued = auto.identity();
-        String setting = config.get(EnrollmentKeys.AUTO_CONFIG_ENABLED) ? "auto_config" : "auto_encrypt";
+        String setting = settings.autoConfig() ? "auto_config" : "auto_encrypt";
         return issued == null ? List.of() : List.of(CertificateExpiry.ofIssued(setting, issued.chain()));
     }
 
-    private static List<String> httpsProtocols(RuntimeConfig config) {
-        return config.get(HttpKeys.ENABLE_HTTP2)
-                ? List.of(ServerTls.HTTP_2, ServerTls.HTTP_1)
-                : List.of(ServerTls.HTTP_1);
-    }
-
-    private static String domain(String configured) {
-        return configured.endsWith(".") ? configured.substring(0, configured.length() - 1) : configured;
-    }
-
-    private static Material material(TlsConfig.Listener listener, boolean enrolls, @Nullable ClusterTrust trust)
+    private static Material material(
+            TlsConfig.Listener listener, boolean enrolls, @Nullable ClusterTrust trust, Set<Identity> verified)
             throws TlsException {
         Identity identity = null;
         if (listener.hasCertificate()) {
             try {
-                identity = Identity.load(listener.certificateFile(), listener.keyFile());
+                identity = Identity.load(listener.certificateFile(), listener.keyFile(), verified);
+                verified.add(identity);
             } catch (TlsException e) {
                 throw new TlsException(
                         "Failed to load cert/key pair: " + e.getMessage() + " (cert_file " + listener.certificateFile()
