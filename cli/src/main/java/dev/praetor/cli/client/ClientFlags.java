@@ -75,9 +75,6 @@ public final class ClientFlags {
     public ConsulClient connect(Terminal terminal, String secret) throws ClientException {
         boolean secure = boolEnv(terminal, "CONSUL_HTTP_SSL", false);
         String location = flagOrEnv(address, terminal, "CONSUL_HTTP_ADDR");
-        if (secure || location.contains("https://")) {
-            P256Provider.install();
-        }
         ClientTls tls = new TlsSettings(
                         caFile(terminal),
                         caPath(terminal),

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("soak")
 final class StartTest {
 
-    private static final String CACHED_TLS_CLASS = "dev.praetor.cli.client.P256Signature source: shared objects file";
+    private static final String CACHED_TLS_CLASS = "dev.praetor.base.tls.ServerTrust source: shared objects file";
 
     @TempDir
     private Path directory;
