@@ -1,6 +1,8 @@
 package dev.praetor.base.process;
 
+import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -14,8 +16,9 @@ import java.util.List;
  * program, for the processes that have the job's {@link #variable} in their environment, and for all their descendants. They
  * get SIGTERM, and SIGKILL five seconds later.
  *
- * <p>The shell is an orphan from the start, so that a {@link Subreaper} does not take it for a part of the job. The pipe is a
- * native one, because the JDK would close its own when the shell's parent exits.
+ * <p>The shell is an orphan from the start, so that a {@link Subreaper} does not take it for a part of the job. The JDK
+ * closes its end of the pipe when the shell's parent exits, so that parent waits until this process has opened the pipe again
+ * through {@code /proc}. A {@link NativePipe} would need no such step, but loading it costs as much as the rest of a command.
  */
 public final class JobTether {
 
@@ -47,15 +50,16 @@ public final class JobTether {
             for _ in 1 2 3 4 5; do search "$1" && sleep 1; done
             for _ in 1 2 3 4 5; do search "$1" && kill -STOP $job && search "$1" && kill -KILL $job; done
         }
+        read -r id _ </proc/self/stat && echo "$id" && read -r _ || exit
         cd / && job=
-        exec 3<&0
+        exec 3<&0 >/dev/null
         watch "$1" <&3 &
         """;
 
-    private final NativePipe pipe;
+    private final OutputStream pipe;
     private final String variable;
 
-    private JobTether(NativePipe pipe, String variable) {
+    private JobTether(OutputStream pipe, String variable) {
         this.pipe = pipe;
         this.variable = variable;
     }
@@ -63,27 +67,26 @@ public final class JobTether {
     /**
      * Starts the shell. Call it before {@link Subreaper#become}.
      *
-     * @throws IOException if the system lacks native pipes or a shell
+     * @throws IOException if the system lacks {@code /proc} or a shell
      */
     public static JobTether start() throws IOException {
-        if (!NativePipe.isAvailable()) {
-            throw new IOException("native pipes are unavailable");
-        }
         // Each job has its own name, so that a nested job keeps the outer one's.
         String variable = "PRAETOR_JOB_" + ProcessHandle.current().pid() + "_" + System.currentTimeMillis();
-        NativePipe pipe = NativePipe.toChild();
-        try {
-            new ProcessBuilder(Launcher.grouped(List.of("/bin/sh", "-c", WATCHER, "sh", variable)))
-                    .redirectInput(pipe.childEnd())
-                    .redirectErrorStream(true)
-                    .redirectOutput(Redirect.DISCARD)
-                    .start()
-                    .onExit()
-                    .join();
+        Process parent = new ProcessBuilder(Launcher.grouped(List.of("/bin/sh", "-c", WATCHER, "sh", variable)))
+                .redirectError(Redirect.DISCARD)
+                .start();
+        try (OutputStream input = parent.getOutputStream()) {
+            // In another PID namespace than that of /proc, this ID differs from the JDK's.
+            String id = parent.inputReader(StandardCharsets.US_ASCII).readLine();
+            if (id == null) {
+                throw new IOException("cannot read /proc");
+            }
+            OutputStream pipe = new FileOutputStream("/proc/" + id + "/fd/0", true);
+            input.write('\n');
+            return new JobTether(pipe, variable);
         } finally {
-            pipe.closeChildEnd();
+            parent.onExit().join();
         }
-        return new JobTether(pipe, variable);
     }
 
     /** Returns the name of the variable to set in the program's environment. */
@@ -102,9 +105,8 @@ public final class JobTether {
     }
 
     private void send(String line) {
-        byte[] bytes = (line + "\n").getBytes(StandardCharsets.US_ASCII);
         try {
-            pipe.write(bytes, 0, bytes.length);
+            pipe.write((line + "\n").getBytes(StandardCharsets.US_ASCII));
         } catch (IOException gone) {
             // Someone has killed the shell, so it needs no instructions.
         }

@@ -51,7 +51,8 @@ public final class Subreaper {
 
     private Subreaper(MethodHandle waitid) {
         this.waitid = waitid;
-        this.inherited = ProcessHandle.current().descendants().toList();
+        // A search reads the status of every process on the machine.
+        this.inherited = hasChildren() ? ProcessHandle.current().descendants().toList() : List.of();
     }
 
     public static boolean isSupported() {
@@ -109,9 +110,11 @@ public final class Subreaper {
     /** Whether any of the program's processes remains. Call it only after the program itself has exited. */
     boolean hasDescendants() {
         // The kernel also knows the processes that /proc hides (hidepid), but it cannot exclude the inherited ones.
-        return inherited.isEmpty()
-                ? waitFor(P_ALL, 0, WNOHANG | WNOWAIT) != NO_CHILDREN
-                : !descendants().isEmpty();
+        return inherited.isEmpty() ? hasChildren() : !descendants().isEmpty();
+    }
+
+    private boolean hasChildren() {
+        return waitFor(P_ALL, 0, WNOHANG | WNOWAIT) != NO_CHILDREN;
     }
 
     /** Returns the program and the processes that it has started. */

@@ -1,39 +1,32 @@
 package dev.praetor.agent.config;
 
 import dev.praetor.base.go.GoAddress;
-import io.netty.util.NetUtil;
 import java.net.Inet4Address;
 
 /** Validates IP address literals. Host names are rejected. */
 final class Ip {
 
+    /** In a number of two or three digits. */
+    private static final String LEADING_ZEROS = "\\b(?=\\d{2,3}\\b)0+(?=\\d)";
+
     private Ip() {}
 
     static boolean isValid(String text) {
-        return isVersion4(text) || isVersion6(text);
+        return isUsable(text.replaceAll(LEADING_ZEROS, ""));
     }
 
     /** Returns whether a socket can use the address. Unlike {@link #isValid}, it rejects leading zeros. */
     static boolean isUsable(String text) {
-        return isValid(text) && GoAddress.parse(text) != null;
+        return GoAddress.parse(text) != null;
     }
 
+    /** Includes IPv4-mapped addresses, such as {@code ::ffff:1.2.3.4}. */
     static boolean isVersion4(String text) {
-        return NetUtil.isValidIpV4Address(text) || isMapped(text);
+        return GoAddress.parse(text) instanceof Inet4Address;
     }
 
     static boolean isVersion6(String text) {
-        return isIpv6Literal(text) && !isMapped(text);
-    }
-
-    private static boolean isIpv6Literal(String text) {
-        boolean decorated = text.indexOf('%') >= 0 || text.indexOf('[') >= 0;
-        return !decorated && NetUtil.isValidIpV6Address(text);
-    }
-
-    /** Returns whether the address is IPv4-mapped, such as {@code ::ffff:1.2.3.4}. */
-    private static boolean isMapped(String text) {
-        return isIpv6Literal(text) && GoAddress.parse(text) instanceof Inet4Address;
+        return GoAddress.isIpv6(text);
     }
 
     /** Returns whether the address is the wildcard address. */

@@ -152,7 +152,7 @@ abstract class HeldLock {
     final void release() throws LockException {
         RenewedSession current = session();
         // Renewals can succeed while writes fail, so the session alone does not limit the attempts.
-        long retries = RenewedSession.TTL.dividedBy(RETRY_DELAY);
+        long retries = RenewedSession.TTL.toMillis() / RETRY_DELAY.toMillis();
         try {
             while (true) {
                 try {
