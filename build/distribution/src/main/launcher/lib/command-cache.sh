@@ -73,15 +73,12 @@ is_current() {
 
 # Creates the cache that an archive includes, for `praetor --make-cache commands`.
 make_command_cache() {
-    cache=$home/cache
-    compute_key && lock_training || return 1
-    # shellcheck disable=SC2034 # abort_training reads them.
-    step='' server='' peer='' dev='' client=''
-    trap 'abort_training; exit 1' HUP INT TERM
+    compute_key && begin_training || return 1
+    unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
     mkdir -p "$cache" && rm -f "$cache"/command-*.aot
-    train_commands_alone "$cache.new" && install_sealed "$cache.new/command.aot" "$cache"
+    train_commands_alone && install_sealed "$cache.new/command.aot" "$cache"
     made=$?
+    [ $made = 0 ] || fail_training
     rm -rf "$cache.new"
-    [ $made = 0 ] || say 'cannot create the startup cache: the training run failed'
     return $made
 }

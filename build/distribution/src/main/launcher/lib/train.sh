@@ -40,7 +40,7 @@ lock_training() {
 }
 
 # start_trained NAME PORT RPC_PORT [FLAG...]: starts an agent that records the classes and methods it uses and writes
-# NAME.aot when it exits. The exception is `peer`, the cluster's second server, which records nothing.
+# NAME.aot when it exits. The exception is `peer`, which records nothing.
 start_trained() {
     name=$1 first=$2 rpc=$3
     shift 3
@@ -70,26 +70,25 @@ use_trained() {
     run_java dev.praetor.cli.training.Training "$1" "$2" "$address" "$3" ${4:+"$4"} >>"$cache.new/$1.log" 2>&1
 }
 
-# train_commands URL...: records the cache for CLI commands by running some against each URL.
+# train_commands PID PORT: records the cache for commands by running some against an agent.
 train_commands() {
-    export CONSUL_HTTP_ADDR="$1"
+    export CONSUL_HTTP_ADDR="$address:$2"
     # shellcheck disable=SC2086
-    run_java $any_processor -XX:AOTCacheOutput="$cache.new/command.aot" dev.praetor.cli.training.CommandTraining "$@" >/dev/null 2>&1
+    run_java $any_processor -XX:AOTCacheOutput="$cache.new/command.aot" dev.praetor.cli.training.CommandTraining \
+        "$1" "https://$address:$(($2 + 1))" "$cluster/commands" >"$cache.new/command.log" 2>&1
 }
 
-# train_commands_alone DIRECTORY: records DIRECTORY/command.aot against a stand-in, which is much cheaper than an agent.
+# Records the cache for commands against an in-memory server of their own.
 train_commands_alone() {
-    forget_settings
-    unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
-    # shellcheck disable=SC2086
-    run_java dev.praetor.cli.training.StandInAgent "$1" "$jdk/bin/java" "@$jvm/common.options" $mitigation $collector "@$jvm/command.options" \
-        $sizes "$libraries" $any_processor -XX:AOTCacheOutput="$1/command.aot" -cp "$classpath" dev.praetor.cli.training.CommandTraining
-}
-
-# The user's settings are meant for another cluster.
-forget_settings() {
-    # shellcheck disable=SC2046
-    unset CONSUL_HTTP_ADDR $(env | sed -nE 's/^((CONSUL|PRAETOR)_[A-Z_]*)=.*/\1/p')
+    configure_cluster
+    start_trained peer "$port" $((port + 5)) -dev -config-dir "$cluster"
+    peer=$!
+    train_commands $peer "$port"
+    trained=$?
+    kill -9 $peer 2>/dev/null
+    wait $peer 2>/dev/null
+    peer=''
+    return $trained
 }
 
 fail_training() {
@@ -117,7 +116,9 @@ begin_training() {
     # Avoid the default ports: another agent on this machine may be listening on them on all addresses.
     port=$((20000 + $$ % 375 * 32))
     peer_port=$((port + 8)) client_port=$((port + 16)) dev_port=$((port + 24))
-    forget_settings
+    # The user's settings are meant for another cluster.
+    # shellcheck disable=SC2046
+    unset CONSUL_HTTP_ADDR $(env | sed -nE 's/^((CONSUL|PRAETOR)_[A-Z_]*)=.*/\1/p')
 }
 
 # Waits for the stopped agents to write their caches, then replaces the current caches. They are valid for one JDK build.
@@ -137,18 +138,23 @@ end_training() {
     mv "$cache.new" "$cache"
 }
 
-# Writes the configuration of a cluster with TLS, gossip encryption and ACLs to the current directory.
+# Writes the configuration of a cluster with TLS, gossip encryption and ACLs to the directory `cluster`, and exports the
+# settings that its clients need.
 configure_cluster() {
-    run_java "$main" tls ca create
-    run_java "$main" tls cert create -server
-    cat >common.json <<END
+    cluster=$cache.new/cluster
+    mkdir -m 700 "$cluster"
+    # One random value serves as the management token and the gossip key.
+    CONSUL_HTTP_TOKEN=$(head -c 32 /dev/urandom | base64)
+    export CONSUL_HTTP_TOKEN CONSUL_CACERT="$cluster/consul-agent-ca.pem" CONSUL_TLS_SERVER_NAME=server.dc1.consul
+    (cd "$cluster" && run_java "$main" tls ca create && run_java "$main" tls cert create -server) >"$cache.new/setup.log" 2>&1
+    cat >"$cluster/common.json" <<END
 {"encrypt": "$CONSUL_HTTP_TOKEN", "retry_join": ["$address:$((port + 6))"], "retry_interval": "200ms",
+ "telemetry": {"prometheus_retention_time": "1m"},
  "acl": {"enabled": true, "default_policy": "deny", "tokens": {"agent": "$CONSUL_HTTP_TOKEN", "dns": "$CONSUL_HTTP_TOKEN"}},
  "tls": {"defaults": {"ca_file": "$CONSUL_CACERT", "verify_outgoing": true}, "internal_rpc": {"verify_server_hostname": true}}}
 END
-    cat >server.hcl <<END
+    cat >"$cluster/server.hcl" <<END
 server = true
-bootstrap_expect = 2
 ui_config { enabled = true }
 auto_encrypt { allow_tls = true }
 acl { tokens { initial_management = "$CONSUL_HTTP_TOKEN" } }
@@ -162,15 +168,10 @@ END
 # Creates all caches by running two servers, a client agent and a development agent under load, and some commands.
 train() {
     begin_training || return 1
-    cluster=$cache.new/cluster
-    mkdir -m 700 "$cluster"
-    # One random value serves as the management token and the gossip key.
-    CONSUL_HTTP_TOKEN=$(head -c 32 /dev/urandom | base64)
-    export CONSUL_HTTP_TOKEN CONSUL_CACERT="$cluster/consul-agent-ca.pem" CONSUL_TLS_SERVER_NAME=server.dc1.consul
-    (cd "$cluster" && configure_cluster) >"$cache.new/setup.log" 2>&1
-    start_trained agent "$port" $((port + 5)) -data-dir "$cluster/agent" -config-dir "$cluster"
+    configure_cluster
+    start_trained agent "$port" $((port + 5)) -data-dir "$cluster/agent" -config-dir "$cluster" -bootstrap-expect 2
     server=$!
-    start_trained peer "$peer_port" $((peer_port + 5)) -data-dir "$cluster/peer" -config-dir "$cluster"
+    start_trained peer "$peer_port" $((peer_port + 5)) -data-dir "$cluster/peer" -config-dir "$cluster" -bootstrap-expect 2
     peer=$!
     if ! use_trained agent $server "$port" "$peer_port"; then
         fail_training
@@ -180,7 +181,7 @@ train() {
     dev=$!
     start_trained client "$client_port" $((port + 5)) -data-dir "$cluster/client" -config-file "$cluster/common.json" -hcl 'auto_encrypt { tls = true }'
     client=$!
-    train_commands "http://$address:$port" "https://$address:$((port + 1))"
+    train_commands $server "$port"
     if ! use_trained client $client "$client_port"; then
         fail_training
         return 1
@@ -202,6 +203,6 @@ train_dev() {
         return 1
     fi
     kill $dev 2>/dev/null
-    train_commands_alone "$cache.new"
+    train_commands_alone
     end_training
 }

@@ -1,59 +1,49 @@
 package dev.praetor.cli.training;
 
+import dev.praetor.base.file.DurableFile;
+import dev.praetor.base.go.GoHosts;
 import dev.praetor.cli.CommandLine;
 import dev.praetor.cli.Main;
+import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.terminal.Terminal;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
+import java.util.stream.Stream;
 
 /**
- * Runs the most common commands in one process while the JVM records the ahead-of-time cache for CLI commands. The
- * token and the TLS settings come from the environment, as for any command.
+ * Runs the commands in {@code commands.txt} in one process while the JVM records the ahead-of-time cache for commands. The
+ * agent's address, the token and the TLS settings come from the environment, as for any command.
  */
 public final class CommandTraining {
-
-    static final List<String> COMMANDS = List.of(
-            "version",
-            "members",
-            "info",
-            "kv put training/command value",
-            "kv get -detailed training/command",
-            "kv get -recurse training/command",
-            "kv get -keys training/command",
-            "kv export training/command",
-            "kv delete training/command",
-            "services register -name=training-command",
-            "services deregister -id=training-command",
-            "catalog datacenters",
-            "catalog nodes",
-            "catalog services",
-            "operator raft list-peers",
-            "operator autopilot get-config",
-            "acl token list",
-            "config list -kind service-defaults",
-            "intention list");
 
     private CommandTraining() {}
 
     /**
-     * Exits with the status of the last command, which reads the key {@code training/key}.
+     * Exits with the status of a final read. Other commands may fail on a busy machine, which only leaves some classes
+     * out of the cache.
      *
-     * @param addresses the URLs to run the commands against
+     * @param arguments the agent's process ID, its HTTPS URL, and a directory for the commands' files
      */
-    public static void main(String[] addresses) {
+    public static void main(String[] arguments) throws ClientException, IOException, InterruptedException {
         Main.configureJdk();
-        PrintStream discard = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
-        for (String address : addresses) {
-            Map<String, String> environment = new HashMap<>(System.getenv());
-            environment.put("CONSUL_HTTP_ADDR", address);
-            Terminal terminal = new Terminal(InputStream.nullInputStream(), discard, discard, environment);
-            for (String command : COMMANDS) {
-                CommandLine.run(List.of(command.split(" ", -1)), terminal);
+        // With this process's own streams, a command also sets up its signal handlers and child processes.
+        Terminal terminal = new Terminal(System.in, System.out, System.err, System.getenv());
+        Training.awaitLeader(Training.client(terminal.variable("CONSUL_HTTP_ADDR")), Long.parseLong(arguments[0]));
+        // The agent's address is a literal, but a user's is often a name.
+        GoHosts.lookup("localhost", 0);
+        for (String line : Table.read("commands.txt")) {
+            if (line.startsWith(">")) {
+                String[] parts = line.split(" ", 3);
+                Path file = Path.of(arguments[2], parts[1]);
+                Files.createDirectories(file.getParent());
+                DurableFile.replace(file, parts[2]);
+            } else {
+                List<String> words = Stream.of(line.split(" ", -1))
+                        .map(word -> word.replace("$https", arguments[1]).replace("$dir", arguments[2]))
+                        .toList();
+                CommandLine.run(words, terminal);
             }
         }
         Main.main(new String[] {"kv", "get", "training/key"});

@@ -43,6 +43,10 @@ public final class HttpsPort {
         return "https://127.0.0.1:" + port;
     }
 
+    public String caPem() {
+        return PemText.of(ca.certificate());
+    }
+
     /** Creates a client that trusts the certificate. */
     public HttpClient newClient(HttpClient.Version version) {
         try {
