@@ -1,5 +1,6 @@
 package dev.praetor.cli;
 
+import dev.praetor.base.DeferredSetup;
 import dev.praetor.base.process.JdkProcesses;
 import dev.praetor.base.process.MessageLocale;
 import dev.praetor.base.socket.JdkNetworking;
@@ -22,6 +23,9 @@ public final class Main {
     public static void main(String[] arguments) {
         ProcessName.takeFromLauncher();
         configureJdk();
+        if (needsSetupAtOnce(arguments)) {
+            DeferredSetup.complete();
+        }
         Terminal terminal = new Terminal(
                 System.in,
                 stream(FileDescriptor.out, 8192, Tty.isStdoutTty()),
@@ -42,8 +46,19 @@ public final class Main {
     public static void configureJdk() {
         JdkProcesses.configure();
         MessageLocale.configure();
-        SecurityProviders.skipUnused();
-        JdkNetworking.configure();
+        DeferredSetup.defer(() -> {
+            SecurityProviders.skipUnused();
+            JdkNetworking.configure();
+        });
+    }
+
+    /** These commands may run an agent or a cloud provider's library, or create a key before they read a certificate. */
+    private static boolean needsSetupAtOnce(String[] arguments) {
+        return switch (arguments.length == 0 ? "" : arguments[0]) {
+            case "agent", "demo", "init", "join", "tls" -> true;
+            case "snapshot" -> List.of(arguments).contains("agent");
+            default -> false;
+        };
     }
 
     private static PrintStream stream(FileDescriptor descriptor, int buffer, boolean isTty) {

@@ -1,5 +1,6 @@
 package dev.praetor.base.go;
 
+import dev.praetor.base.DeferredSetup;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -29,6 +30,7 @@ public final class GoHosts {
             return new InetAddress[] {literal};
         }
         rejectNumber(host);
+        DeferredSetup.complete();
         try {
             if (!host.isEmpty()) {
                 return InetAddress.getAllByName(host);

@@ -1,5 +1,6 @@
 package dev.praetor.base.pki;
 
+import dev.praetor.base.DeferredSetup;
 import dev.praetor.base.text.TextDecoder;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
@@ -93,6 +94,7 @@ public record PemBlock(String type, boolean encrypted, byte[] bytes) {
 
     /** Parses the content for use with the JDK's TLS. */
     public X509Certificate certificate() throws CertificateException {
+        DeferredSetup.complete();
         CertificateFactory factory = CertificateFactory.getInstance("X.509");
         try {
             return (X509Certificate) factory.generateCertificate(new ByteArrayInputStream(bytes));

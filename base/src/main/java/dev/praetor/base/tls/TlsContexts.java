@@ -1,5 +1,6 @@
 package dev.praetor.base.tls;
 
+import dev.praetor.base.DeferredSetup;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class TlsContexts {
 
     static {
+        DeferredSetup.complete();
         CertificateProvider.install();
     }
 

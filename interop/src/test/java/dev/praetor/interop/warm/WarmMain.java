@@ -1,5 +1,6 @@
 package dev.praetor.interop.warm;
 
+import dev.praetor.base.DeferredSetup;
 import dev.praetor.cli.CommandLine;
 import dev.praetor.cli.Main;
 import dev.praetor.cli.terminal.Terminal;
@@ -22,6 +23,7 @@ final class WarmMain {
 
     public static void main(String[] arguments) {
         Main.configureJdk();
+        DeferredSetup.complete();
         // While an agent runs, nothing would notice that the input has closed.
         ProcessHandle test = ProcessHandle.current().parent().orElseThrow();
         Thread.ofPlatform().daemon().start(() -> {
