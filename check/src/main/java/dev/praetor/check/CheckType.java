@@ -36,7 +36,9 @@ public record CheckType(
         @Inline(inGo = false) Probe probe) {
 
     /** Returns whether no field is set, in which case this does not define a check. */
+    @SuppressWarnings("ReferenceEquality") // the first equals generates code, which is a tenth of a command's CPU time
     public boolean isEmpty() {
-        return equals(CheckTypeCodec.ZERO);
+        return this == CheckTypeCodec.ZERO
+                || (probe.ttl().isZero() && probe.interval().isZero() && equals(CheckTypeCodec.ZERO));
     }
 }

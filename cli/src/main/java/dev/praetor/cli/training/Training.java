@@ -34,7 +34,7 @@ public final class Training {
     /** The JVM compiles a method after 256 calls. A busy machine stops at the time limit instead. */
     private static final int ROUNDS = 270;
 
-    private static final Duration TIME_FOR_ROUNDS = Duration.ofMinutes(2);
+    private static final Duration TIME_FOR_ROUNDS = Duration.ofSeconds(20);
 
     private static final int RPC_PORT_OFFSET = 5;
 

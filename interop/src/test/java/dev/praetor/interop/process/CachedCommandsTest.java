@@ -2,6 +2,7 @@ package dev.praetor.interop.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.build.Ports;
 import dev.praetor.interop.agent.DefaultDenyAgents;
 import dev.praetor.interop.agent.Executable;
 import dev.praetor.interop.agent.ExternalProgram;
@@ -68,6 +69,17 @@ final class CachedCommandsTest {
 
     @TempDir
     private Path directory;
+
+    /** The JDK opens every jar to look for a logger or another service, which is a third of a command's CPU time. */
+    @Test
+    void plainRequestDoesNotSearchTheJars() {
+        Map<String, String> environment = Map.of("PRAETOR_JAVA_OPTIONS", "-Xlog:class+init");
+        List<String> command = List.of(Executable.path(), "kv", "get", "-http-addr=127.0.0.1:" + Ports.free(), "key");
+        assertThat(ExternalProgram.runToExit(Duration.ofMinutes(1), directory, environment, command)
+                        .output())
+                .contains("Initializing 'java/net/Socket'", "connection refused")
+                .doesNotContain("ServiceLoader$LazyClassPathLookupIterator");
+    }
 
     @Test
     void commonCommandsLoadFewClassesFromJars() throws IOException {

@@ -23,12 +23,14 @@ final class WarmStartTest {
 
     /** The JVM loads every cached class at startup, including classes that a single server never uses. */
     @Test
-    void cacheIncludesCertificatesReplicationAndTransactions() throws IOException {
+    void cacheIncludesCertificatesLoginsMetricsReplicationAndTransactions() throws IOException {
         Path classes = directory.resolve("classes");
         try (TestAgent _ = serverUnder("env PRAETOR_JAVA_OPTIONS=-Xlog:class+load:file=" + classes)) {
             assertThat(Files.readAllLines(classes))
                     .filteredOn(line -> line.endsWith("source: shared objects file"))
                     .anyMatch(line -> line.contains(" org.bouncycastle.asn1.ASN1Object "))
+                    .anyMatch(line -> line.contains(" org.jose4j.jws.JsonWebSignature "))
+                    .anyMatch(line -> line.contains(" dev.praetor.base.metrics.PrometheusText "))
                     .anyMatch(line -> line.contains(" dev.praetor.consensus.jraft.net.Frames "))
                     .anyMatch(line -> line.contains(" dev.praetor.server.endpoint.txn.TransactionResults "));
         }
