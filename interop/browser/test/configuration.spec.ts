@@ -122,8 +122,11 @@ test('a bad change shows its syntax error and its rejection, and is undone', asy
     await expect(instances).toContainText('4 not reported yet · 1 applied');
 
     await page.getByRole('link', { name: 'History' }).last().click();
-    await expect(records(page)).toHaveText([/updated.*rollback · you/, /updated.*you/, /created.*token [\da-f]{8}/]);
-    await expect(page.getByText('To see their names, your token needs acl:read.')).toBeVisible();
+    await expect(records(page)).toHaveText([
+        /updated.*rollback · you/,
+        /updated.*you/,
+        /created.*Initial Management Token/,
+    ]);
 });
 
 test('the overview leads to a rejected change, and Undo reverts only that change', async ({ page, launch }) => {

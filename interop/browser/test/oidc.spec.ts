@@ -70,6 +70,12 @@ test('an OIDC login returns to the page that started it, and failures are explai
         ['praetor-token'],
     ]);
 
+    await page.goto(`${aclAgent.url}/ui/dc1/acls/tokens`);
+    await page.getByRole('searchbox').fill('identity:sso:ada');
+    await expect(page.getByRole('row', { name: /Anonymous/ })).toBeHidden();
+    await page.getByRole('row', { name: /sso:ada/ }).click();
+    await expect(page.getByRole('heading', { name: 'sso:ada' })).toBeVisible();
+
     watch.expect(/status of 403/);
     await page.getByRole('button', { name: 'Example SSO login' }).click();
     await page.getByRole('button', { name: 'Log out' }).click();

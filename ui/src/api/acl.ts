@@ -38,6 +38,10 @@ export interface Token extends Grants {
     readonly Local: boolean;
     /** The auth method that issued the token. Absent for tokens created directly. */
     readonly AuthMethod?: string;
+    /** The person or workload that logged in, as `METHOD:SUBJECT`. */
+    readonly Identity?: string;
+    /** A readable name for the identity, such as an email address. */
+    readonly IdentityName?: string;
     readonly ExpirationTime?: string;
     readonly CreateTime: string;
     readonly ModifyIndex: number;

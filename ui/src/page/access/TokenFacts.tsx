@@ -2,6 +2,7 @@ import type { JSX } from 'preact';
 import { ANONYMOUS, type Token } from '../../api/acl';
 import { Copy } from '../../part/Copy';
 import { Facts } from '../../part/Facts';
+import { Visible } from '../../part/Visible';
 import { Link } from '../../route/router';
 import { clockTime, lengthOf } from '../../text/time';
 import { Secret } from './Secret';
@@ -40,6 +41,7 @@ export function TokenFacts({ token }: { token: Token }): JSX.Element {
                         </>
                     ) : undefined,
                 ],
+                ['Identity', token.Identity && <Visible text={token.Identity} />],
                 [
                     'Expires',
                     token.ExpirationTime ? `${clockTime(token.ExpirationTime)}, in ${lengthOf(left || 0)}` : 'Never',

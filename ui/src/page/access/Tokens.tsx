@@ -12,7 +12,7 @@ import { clockTime, lengthOf } from '../../text/time';
 import { AccessList } from './AccessList';
 import { GrantTags } from './GrantTags';
 import { grantsOf, grantText } from './grants';
-import { compareTokens, tokenName } from './tokenName';
+import { compareTokens, loginName, tokenName } from './tokenName';
 
 const compare = (a: string, b: string) => (a < b ? -1 : a > b ? 1 : 0);
 
@@ -67,10 +67,11 @@ function propertiesOf(token: Token): Properties {
     const grants = grantsOf(token);
     const namesOf = (kind: string) => grants.filter((grant) => grant.kind === kind).map((grant) => grant.name);
     return {
-        name: [token.Description],
+        name: [token.Description, loginName(token) ?? ''],
         accessor: [token.AccessorID],
         policy: namesOf('policy'),
         role: namesOf('role'),
+        identity: [loginName(token) ?? ''],
         method: token.AuthMethod ? [token.AuthMethod] : [],
         rights: grants.map(grantText),
     };
@@ -105,7 +106,7 @@ export function Tokens(): JSX.Element {
             tab="tokens"
             path="/v1/acl/tokens"
             create="New token"
-            hint="by name, policy:web-keys, role:ops"
+            hint="by name, policy:web-keys, role:ops, identity:ada"
             columns={COLUMNS}
             orders={ORDERS}
             keyOf={keyOf}

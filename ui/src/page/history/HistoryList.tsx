@@ -17,7 +17,6 @@ import { rowKeyOf } from './describe';
 import { digestOf } from './digest';
 import { type Entry, foldChecks } from './foldChecks';
 import './HistoryList.css';
-import { AuthorHint } from './RecordLine';
 import { RecordRow, type RollbackTarget } from './RecordRow';
 import { RollbackDialog } from './RollbackDialog';
 import { SyncRow } from './SyncRow';
@@ -121,7 +120,6 @@ export function HistoryList(props: HistoryListProps): JSX.Element {
                     {settings.aclsEnabled && ' and objects that your token cannot read'}.
                 </Empty>
             )}
-            <AuthorHint records={shown ?? []} />
             {[...days].map(([day, records]) => (
                 <section key={day}>
                     <h2 class="history-day soft">{day}</h2>

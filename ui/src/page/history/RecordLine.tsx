@@ -3,7 +3,7 @@ import type { HistoryRecord } from '../../api/history';
 import { Icon } from '../../part/Icon';
 import { Visible } from '../../part/Visible';
 import { useSession } from '../../session/useSession';
-import { AUTHOR_HINT, bylineOf, hasHiddenAuthor } from './describe';
+import { bylineOf } from './describe';
 
 interface RecordLineProps {
     readonly record: HistoryRecord;
@@ -26,7 +26,7 @@ export function RecordLine({ record, label, toggle, children }: RecordLineProps)
             </time>
             <span class={`tag history-kind-${record.Kind}`}>{label}</span>
             <div class="history-text">{children}</div>
-            <span class="history-author soft" title={hasHiddenAuthor(record, own) ? AUTHOR_HINT : undefined}>
+            <span class="history-author soft">
                 <Visible text={bylineOf(record, own)} />
             </span>
             {toggle && (
@@ -51,13 +51,5 @@ export function Message({ record: { Author } }: { record: HistoryRecord }): JSX.
         <p class="soft">
             <Visible text={Author.Message} />
         </p>
-    ) : null;
-}
-
-/** Explains token IDs, if one of the records shows one for lack of permissions. */
-export function AuthorHint({ records }: { records: readonly HistoryRecord[] }): JSX.Element | null {
-    const own = useSession()?.accessor;
-    return records.some((record) => hasHiddenAuthor(record, own)) ? (
-        <p class="history-hint soft">{AUTHOR_HINT}</p>
     ) : null;
 }

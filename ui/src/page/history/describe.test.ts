@@ -1,25 +1,24 @@
 import { expect, it } from 'vitest';
 import type { HistoryRecord } from '../../api/history';
-import { actionOf, authorOf, bylineOf, hasHiddenAuthor, labelOf, subjectOf } from './describe';
+import { actionOf, authorOf, bylineOf, labelOf, subjectOf } from './describe';
 
 const OWN = '34abd95d-0000-4000-8000-000000000001';
 const OTHER = '77aa0c1e-0000-4000-8000-000000000002';
 const ANONYMOUS = '00000000-0000-0000-0000-000000000002';
 
 it.each([
-    [{ AccessorID: OWN }, 'you', false],
-    [{ AccessorID: OWN, Cause: 'rollback' }, 'rollback · you', false],
-    [{ AccessorID: OWN, Description: 'alice', Node: 'n1' }, 'alice · on n1', false],
-    [{ AccessorID: OTHER }, 'token 77aa0c1e', true],
-    [{ AccessorID: OTHER, Address: '10.0.0.1' }, 'token 77aa0c1e · 10.0.0.1', false],
-    [{ AccessorID: ANONYMOUS }, 'anonymous', false],
-    [{ Cause: 'probe', AccessorID: 'other' }, 'probe · reported as token other', true],
-    [{ Cause: 'check-ttl', Description: 'deploy' }, 'check TTL expired · reported as deploy', false],
-    [{ Cause: 'ttl' }, 'TTL expired', false],
-])('names the author %j', (author, text, isHidden) => {
+    [{ AccessorID: OWN }, 'you'],
+    [{ AccessorID: OWN, Cause: 'rollback' }, 'rollback · you'],
+    [{ AccessorID: OWN, Description: 'alice', Node: 'n1' }, 'alice · on n1'],
+    [{ AccessorID: OTHER }, 'token 77aa0c1e'],
+    [{ AccessorID: OTHER, Address: '10.0.0.1' }, 'token 77aa0c1e · 10.0.0.1'],
+    [{ AccessorID: ANONYMOUS }, 'anonymous'],
+    [{ Cause: 'probe', AccessorID: 'other' }, 'probe · reported as token other'],
+    [{ Cause: 'check-ttl', Description: 'deploy' }, 'check TTL expired · reported as deploy'],
+    [{ Cause: 'ttl' }, 'TTL expired'],
+])('names the author %j', (author, text) => {
     const Author = { Cause: 'request', AccessorID: '', Description: '', Address: '', ...author };
     expect(authorOf({ Author } as HistoryRecord, OWN)).toBe(text);
-    expect(hasHiddenAuthor({ Author } as HistoryRecord, OWN)).toBe(isHidden);
 });
 
 it('does not take a change without a token for your own', () => {

@@ -156,14 +156,6 @@ const CHECK_CAUSES: Readonly<Record<string, string>> = { probe: 'probe', 'check-
 
 const ANONYMOUS = '00000000-0000-0000-0000-000000000002';
 
-export const AUTHOR_HINT =
-    'Other authors are shown by the start of their token’s accessor ID. To see their names, your token needs acl:read.';
-
-/** Whether the author is someone else, whose description and origin the servers have withheld. */
-export function hasHiddenAuthor({ Author }: HistoryRecord, own: string | undefined): boolean {
-    return !['', ANONYMOUS, own].includes(Author.AccessorID) && !(Author.Description || Author.Address || Author.Node);
-}
-
 /** Identifies who made a change. A check's results have no author but their cause. */
 export function actorOf({ Author: { Cause, AccessorID, Address, Node } }: HistoryRecord): string {
     return JSON.stringify(Cause in CHECK_CAUSES ? [Cause] : [Cause, AccessorID || [Address, Node]]);

@@ -11,7 +11,7 @@ import { useSession } from '../../session/useSession';
 import { clockTime, lengthOf } from '../../text/time';
 import { actionOf, bylineOf, labelOf, rowKeyOf } from '../history/describe';
 import { digestOf } from '../history/digest';
-import { AuthorHint, Message } from '../history/RecordLine';
+import { Message } from '../history/RecordLine';
 import { Subject } from '../history/RecordRow';
 import { RepeatCount } from '../history/RepeatCount';
 import { SyncSubject } from '../history/SyncRow';
@@ -76,7 +76,6 @@ export function RecentChanges(): JSX.Element | null {
                     </li>
                 ))}
             </ul>
-            <AuthorHint records={rows.map(({ record }) => record)} />
         </section>
     );
 }

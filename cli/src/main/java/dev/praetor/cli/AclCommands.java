@@ -8,7 +8,6 @@ import dev.praetor.cli.command.acl.AclListCommand.ListKind;
 import dev.praetor.cli.command.acl.AclSetAgentTokenCommand;
 import dev.praetor.cli.command.acl.PolicyView;
 import dev.praetor.cli.command.acl.RoleView;
-import dev.praetor.cli.command.acl.TokenView;
 import dev.praetor.cli.command.acl.binding.BindingRuleCreateCommand;
 import dev.praetor.cli.command.acl.binding.BindingRuleDeleteCommand;
 import dev.praetor.cli.command.acl.binding.BindingRuleListCommand;
@@ -33,6 +32,7 @@ import dev.praetor.cli.command.acl.template.TemplatedPolicyReadCommand;
 import dev.praetor.cli.command.acl.token.TokenCloneCommand;
 import dev.praetor.cli.command.acl.token.TokenCreateCommand;
 import dev.praetor.cli.command.acl.token.TokenDeleteCommand;
+import dev.praetor.cli.command.acl.token.TokenListCommand;
 import dev.praetor.cli.command.acl.token.TokenReadCommand;
 import dev.praetor.cli.command.acl.token.TokenUpdateCommand;
 
@@ -150,7 +150,7 @@ final class AclCommands {
             case "acl token clone" -> new TokenCloneCommand();
             case "acl token create" -> new TokenCreateCommand();
             case "acl token delete" -> new TokenDeleteCommand();
-            case "acl token list" -> new AclListCommand(ListKind.TOKEN, new TokenView());
+            case "acl token list" -> new TokenListCommand();
             case "acl token read" -> new TokenReadCommand();
             case "acl token update" -> new TokenUpdateCommand();
             default -> throw new IllegalArgumentException("no such command: " + name);

@@ -105,7 +105,8 @@ final class MockIdentityProvider implements AutoCloseable {
     private String idToken(String nonce) throws GeneralSecurityException {
         String claims =
                 """
-                {"iss": "%s", "aud": "%s", "sub": "ada", "groups": ["%s"], "nonce": "%s", "exp": %d}
+                   {"iss": "%s", "aud": "%s", "sub": "ada", "email": "ada@example.com", "email_verified": true,
+                "groups": ["%s"], "nonce": "%s", "exp": %d}
                 """.formatted(url(), CLIENT_ID, group, nonce, Instant.now().getEpochSecond() + 3600);
         String signed = base64("{\"alg\":\"EdDSA\"}".getBytes(UTF_8)) + "." + base64(claims.getBytes(UTF_8));
         Signature signature = Signature.getInstance("Ed25519");

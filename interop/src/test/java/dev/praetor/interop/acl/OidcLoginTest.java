@@ -16,6 +16,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
@@ -46,7 +47,11 @@ class OidcLoginTest {
     @BeforeAll
     static void start() throws Exception {
         provider = new MockIdentityProvider();
-        server = DefaultDenyAgents.server(directory);
+        server = DefaultDenyAgents.server(
+                directory,
+                List.of(
+                        "-hcl",
+                        "audit { enabled = true, sink \"s\" { path = \"" + directory + "/audit/audit.json\" } }"));
         client = DefaultDenyAgents.client(null, directory, directory.resolve("client"), server);
         createMethod("sso", REDIRECT);
         createMethod("other", REDIRECT);
@@ -114,6 +119,82 @@ class OidcLoginTest {
         assertThat(assertStatus(403, callback("sso", redirect, "n"))).contains("already used");
     }
 
+    private static String field(String name, String json) {
+        Matcher field = Pattern.compile("\"" + name + "\": ?\"([^\"]*)").matcher(json);
+        assertThat(field.find()).as(json).isTrue();
+        return field.group(1);
+    }
+
+    private static String praetor(String token, String... arguments) {
+        Map<String, String> environment = new HashMap<>(client.environment());
+        environment.put("CONSUL_HTTP_TOKEN", token);
+        return ExternalProgram.run(
+                directory,
+                environment,
+                Stream.concat(Stream.of(Executable.path()), Stream.of(arguments))
+                        .toArray(String[]::new));
+    }
+
+    @Test
+    void everyReaderSeesWhoLoggedInAfterTheTokenIsGone() throws Exception {
+        String reader = "bbbbbbbb-0000-4000-8000-000000000002";
+        DefaultDenyAgents.createToken(server, reader, "key_prefix \"shop/\" { policy = \"write\" }");
+        String token = assertStatus(200, callback("sso", signIn(), "n"));
+        String path = "/v1/acl/token/" + field("AccessorID", token) + AS_ROOT;
+        assertStatus(
+                200,
+                client.put(
+                        path,
+                        "{\"Local\": true, \"Description\": \"bob\", \"Name\": \"bob\", \"Policies\": [{\"Name\": \"of-"
+                                + reader + "\"}]}"));
+
+        assertStatus(200, server.put("/v1/kv/shop/price?token=" + field("SecretID", token), "1"));
+        assertStatus(200, client.delete(path));
+
+        assertThat(praetor(reader, "history", "-kind=key", "-name=shop/price"))
+                .contains("\"ada@example.com (sso:ada)\"")
+                .doesNotContain("bob", "127.0.0.1");
+        Awaitility.await().untilAsserted(() -> {
+            try (Stream<Path> files = Files.list(directory.resolve("audit"))) {
+                assertThat(files)
+                        .anySatisfy(file -> assertThat(file)
+                                .content()
+                                .contains("\"identity\":\"sso:ada\",\"author\":\"ada@example.com (sso:ada)\""));
+            }
+        });
+    }
+
+    @Test
+    void onlyALoginSetsAnIdentity() throws Exception {
+        String accessor = field("AccessorID", assertStatus(200, callback("sso", signIn(), "n")));
+
+        for (String field : List.of("Identity", "IdentityName")) {
+            String body = "{\"Local\": true, \"" + field + "\": \"sso:bob\"}";
+            assertThat(assertStatus(500, client.put("/v1/acl/token" + AS_ROOT, body)))
+                    .contains("outside of login");
+            assertThat(assertStatus(500, client.put("/v1/acl/token/" + accessor + AS_ROOT, body)))
+                    .contains("Cannot change Identity");
+        }
+    }
+
+    @Test
+    void anOperatorFindsTheTokensOfAnIdentity() throws Exception {
+        String first = field("AccessorID", assertStatus(200, callback("sso", signIn(), "n")));
+        String second = field("AccessorID", assertStatus(200, callback("sso", signIn(), "n")));
+        String list = "/v1/acl/tokens" + AS_ROOT + "&identity=";
+
+        for (String identity : List.of("sso:ada", "Ada@example.com", "old@example.com%20(sso:ada)")) {
+            assertThat(assertStatus(200, client.get(list + identity)))
+                    .contains(first, second)
+                    .doesNotContain("Anonymous");
+        }
+        assertThat(assertStatus(200, client.get(list + "sso:ad"))).isEqualToIgnoringWhitespace("[]");
+        assertStatus(400, client.get(list));
+        assertThat(praetor(DefaultDenyAgents.ROOT, "acl", "token", "list", "-identity=sso:ada"))
+                .contains(first, second, "Identity:         sso:ada\nIdentity Name:    ada@example.com\n")
+                .doesNotContain("Anonymous");
+    }
+
     @Test
     void mismatchesAreDenied() throws Exception {
         assertThat(assertStatus(403, callback("sso", signIn(), "wrong"))).contains("ClientNonce");
@@ -156,7 +237,8 @@ class OidcLoginTest {
     }
 
     @Test
-    void aRestoredSnapshotKeepsTheMethod() throws Exception {
+    void aRestoredSnapshotKeepsTheMethodAndIdentities() throws Exception {
+        String accessor = field("AccessorID", assertStatus(200, callback("sso", signIn(), "n")));
         Map<String, String> environment = new HashMap<>(server.environment());
         environment.put("CONSUL_HTTP_TOKEN", DefaultDenyAgents.ROOT);
         ExternalProgram.run(directory, environment, Executable.path(), "snapshot", "save", "backup.snap");
@@ -165,6 +247,8 @@ class OidcLoginTest {
 
         ExternalProgram.run(directory, environment, Executable.path(), "snapshot", "restore", "backup.snap");
         Awaitility.await().untilAsserted(() -> assertStatus(200, callback("sso", signIn(), "n")));
+        assertThat(assertStatus(200, client.get("/v1/acl/token/" + accessor + AS_ROOT)))
+                .contains("sso:ada");
     }
 
     @Test

@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param name an optional label, which need not be unique
  * @param local whether the token is valid only in its own datacenter
  * @param authMethod the auth method that issued the token, or empty
+ * @param identity the person or workload that logged in, as {@code METHOD:SUBJECT}, or empty. Only a login sets it
+ * @param identityName a readable name for the identity, such as an email address, or empty. It need not be unique
  * @param expirationTime when the token expires; {@code null} for never
  * @param expirationTtl sets the expiration time in a request; zero in stored tokens
  * @param hash covers all mutable fields
@@ -37,6 +39,8 @@ public record ACLToken(
         @OmitEmpty @Nullable List<ACLTemplatedPolicy> templatedPolicies,
         boolean local,
         @OmitEmpty String authMethod,
+        @Addition(json = true) @OmitEmpty String identity,
+        @Addition(json = true) @OmitEmpty String identityName,
         @OmitEmpty @Nullable Instant expirationTime,
         @Key("ExpirationTTL") @OmitEmpty Duration expirationTtl,
         Instant createTime,

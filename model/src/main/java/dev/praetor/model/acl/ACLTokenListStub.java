@@ -25,6 +25,8 @@ public record ACLTokenListStub(
         @OmitEmpty @Nullable List<ACLTemplatedPolicy> templatedPolicies,
         boolean local,
         @OmitEmpty String authMethod,
+        @Addition(json = true) @OmitEmpty String identity,
+        @Addition(json = true) @OmitEmpty String identityName,
         @OmitEmpty @Nullable Instant expirationTime,
         Instant createTime,
         @Nullable Bytes hash,

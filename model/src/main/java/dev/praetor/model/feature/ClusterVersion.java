@@ -45,7 +45,7 @@ public enum ClusterVersion {
     /** New indexes for restored keys, and trials in history. */
     V4(since("0.8.0", "key-indexes", "trial-history")),
 
-    /** A recovery from lost quorum keeps indexes within 32 bits, and the history of any object can be erased. */
+    /** A recovery from lost quorum keeps indexes within 32 bits, tokens have identities, and the history of any object can be erased. */
     V5(since("0.10.0", "version-5"));
 
     /** The version of a new cluster, and of one whose upgrade is finished. */

@@ -8,7 +8,7 @@ import dev.praetor.model.wire.MsgpackWriter;
  *
  * @param cause one of this class's causes; empty for a write by a release that recorded no authors
  * @param accessorId the token's accessor; empty without ACLs and for the anonymous token
- * @param description the token's description at the time of the change
+ * @param description the author's {@linkplain AuthorNames name} at the time of the change
  * @param address the IP address of the HTTP client, or of the agent that sent the RPC
  * @param node the agent that received the request; empty for a write by a release that did not record it
  * @param message the caller's description of a sync, such as a commit ID; otherwise empty
@@ -52,7 +52,7 @@ public record Author(String cause, String accessorId, String description, String
 
     /** Returns the author as callers without {@code acl:read} see it. */
     public Author redacted() {
-        return new Author(cause, accessorId, "", "", "", message);
+        return new Author(cause, accessorId, AuthorNames.redact(description), "", "", message);
     }
 
     /** Writes all but the node and the message as four msgpack values. Raft log entries and journals store this encoding. */

@@ -43,7 +43,8 @@ public record Change(
      * @param cause {@code request}, {@code ttl}, {@code session}, {@code rollback}, {@code sync}, {@code probe},
      *     {@code check-ttl} or {@code cluster}
      * @param accessorId the accessor ID of the ACL token
-     * @param description the description of the token; requires {@code acl:read}
+     * @param description the author's name: the identity that logged in, such as {@code ada@example.com (sso:00u1a2b3)},
+     *     or else the description of the token
      * @param address the address of the HTTP client; requires {@code acl:read}
      */
     public record Author(String cause, String accessorId, String description, String address) {}

@@ -2,6 +2,7 @@ package dev.praetor.server.auth;
 
 import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.history.Author;
+import dev.praetor.model.history.AuthorNames;
 import dev.praetor.model.history.WriteOrigin;
 import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.protocol.auth.TokenSummary;
@@ -16,11 +17,11 @@ public final class Authors {
     /** Returns the author of a caller's write, with one of the causes in {@link Author}. */
     public static Author of(Permissions caller, String cause) {
         TokenSummary token = caller.token();
-        String description = token == null || !caller.hasToken() ? "" : token.description();
+        String name = token == null || !caller.hasToken() ? "" : token.author();
         return new Author(
                 cause,
                 caller.accessorId(),
-                description,
+                name,
                 caller.client().address(),
                 caller.client().node());
     }
@@ -32,10 +33,6 @@ public final class Authors {
         return token == null
                 ? new Author(Author.REQUEST, "", "", origin.address(), origin.node())
                 : new Author(
-                        Author.REQUEST,
-                        token.accessorId(),
-                        TokenSummary.of(token).description(),
-                        origin.address(),
-                        origin.node());
+                        Author.REQUEST, token.accessorId(), AuthorNames.of(token), origin.address(), origin.node());
     }
 }

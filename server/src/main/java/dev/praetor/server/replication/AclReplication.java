@@ -2,6 +2,7 @@ package dev.praetor.server.replication;
 
 import dev.praetor.server.leader.LeaderTask;
 import dev.praetor.server.settings.PrimarySettings;
+import dev.praetor.state.acl.ApplyTokens;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +50,12 @@ public final class AclReplication {
             tasks.put(
                     "acl_token_replication",
                     executor -> replicator(
-                            new ReplicatedTokens(settings.name(), links, status::hasPoliciesAndRoles),
+                            new ReplicatedTokens(
+                                    settings.name(),
+                                    links,
+                                    status::hasPoliciesAndRoles,
+                                    () -> ApplyTokens.storesIdentities(
+                                            tools.consensus().snapshot())),
                             tools.withExecutor(executor),
                             status.ofTokens()));
         }

@@ -29,8 +29,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param datacenter the primary datacenter
  * @param linksReplicated whether policies and roles have been replicated
+ * @param storesIdentities whether this datacenter stores the identities of tokens
  */
-record ReplicatedTokens(String datacenter, MissingLinks links, BooleanSupplier linksReplicated)
+record ReplicatedTokens(
+        String datacenter, MissingLinks links, BooleanSupplier linksReplicated, BooleanSupplier storesIdentities)
         implements ReplicatedKind<ACLTokenListStub, ACLToken> {
 
     /** The placeholder for secrets that the requesting token may not read. */
@@ -79,13 +81,14 @@ record ReplicatedTokens(String datacenter, MissingLinks links, BooleanSupplier l
                         listed.hash(),
                         listed.serviceIdentities(),
                         listed.nodeIdentities(),
-                        unhashed(listed.secretId(), listed.expirationTime())),
+                        unhashed(listed.secretId(), listed.expirationTime(), listed.identity())),
                 listed.raftIndex().modifyIndex());
     }
 
-    /** These change if a token is deleted and recreated. */
-    private static String unhashed(String secret, @Nullable Instant expiration) {
-        return expiration == null ? secret : secret + " " + expiration.getEpochSecond();
+    /** These change if a token is deleted and recreated. A replica can also lack the identity. */
+    private String unhashed(String secret, @Nullable Instant expiration, String identity) {
+        String fields = expiration == null ? secret : secret + " " + expiration.getEpochSecond();
+        return identity.isEmpty() || !storesIdentities.getAsBoolean() ? fields : fields + " " + identity;
     }
 
     @Override
@@ -96,7 +99,7 @@ record ReplicatedTokens(String datacenter, MissingLinks links, BooleanSupplier l
                         token.hash(),
                         token.serviceIdentities(),
                         token.nodeIdentities(),
-                        unhashed(token.secretId(), token.expirationTime())),
+                        unhashed(token.secretId(), token.expirationTime(), token.identity())),
                 token.raftIndex().modifyIndex());
     }
 

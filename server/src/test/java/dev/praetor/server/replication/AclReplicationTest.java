@@ -16,6 +16,7 @@ import dev.praetor.model.acl.ACLRoleBuilder;
 import dev.praetor.model.acl.ACLRoleSetRequest;
 import dev.praetor.model.acl.ACLServiceIdentity;
 import dev.praetor.model.acl.ACLToken;
+import dev.praetor.model.acl.ACLTokenBatchSetRequest;
 import dev.praetor.model.acl.ACLTokenBuilder;
 import dev.praetor.model.acl.ACLTokenDeleteRequest;
 import dev.praetor.model.acl.ACLTokenSetRequest;
@@ -30,12 +31,14 @@ import dev.praetor.protocol.auth.AclSettings;
 import dev.praetor.protocol.auth.AclTtls;
 import dev.praetor.server.RunToCompletion;
 import dev.praetor.server.TestServer;
+import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.failing.FailingEntries;
 import dev.praetor.server.leader.LeaderObserver;
 import dev.praetor.server.leader.LeaderObserver.Work;
 import dev.praetor.server.leader.LeaderTask;
 import dev.praetor.server.settings.PrimarySettings;
 import dev.praetor.state.acl.AclTables;
+import dev.praetor.state.modules.MessageType;
 import dev.praetor.state.table.Table;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -119,6 +122,33 @@ class AclReplicationTest {
     private void startTasks() {
         tasks.forEach(task -> task.start(secondary.node.consensus().leadership().term()));
         secondary.advance(Duration.ofMillis(50));
+    }
+
+    @Test
+    void aReplicaGetsTheIdentityThatItLacks() {
+        ACLToken token = token(createPolicy("p1", ""), false);
+        startTasks();
+        ACLToken login = ACLTokenBuilder.from(token)
+                .identity("sso:ada")
+                .identityName("Ada")
+                .build();
+
+        new Proposals(primary.node.consensus())
+                .propose(
+                        MessageType.ACL_TOKEN_SET,
+                        new ACLTokenBatchSetRequest(List.of(login), false, false, false, false),
+                        "");
+        secondary.advance(Duration.ofSeconds(5));
+
+        assertThat(secondary
+                        .node
+                        .consensus()
+                        .snapshot()
+                        .table(AclTables.TOKENS)
+                        .rows()
+                        .get(AclTables.key(token.accessorId())))
+                .extracting(ACLToken::identity, ACLToken::identityName)
+                .containsExactly("sso:ada", "Ada");
     }
 
     @Test

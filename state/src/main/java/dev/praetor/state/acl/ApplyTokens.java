@@ -4,8 +4,10 @@ import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.acl.ACLTokenBatchSetRequest;
 import dev.praetor.model.acl.ACLTokenBuilder;
 import dev.praetor.model.error.ErrorCode;
+import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.state.command.CommandHandler;
 import dev.praetor.state.command.CommandRejectedException;
+import dev.praetor.state.feature.UsedFeatures;
 import dev.praetor.state.table.StateReader;
 import dev.praetor.state.table.Transaction;
 import java.util.List;
@@ -74,6 +76,18 @@ public final class ApplyTokens implements CommandHandler<ACLTokenBatchSetRequest
         return grants != null && !grants.isEmpty();
     }
 
+    /** Returns whether tokens keep their identity. Below that version, some servers could not store it. */
+    public static boolean storesIdentities(StateReader state) {
+        return UsedFeatures.version(state).includes(ClusterVersion.V5);
+    }
+
+    private static ACLTokenBuilder storable(ACLToken token, StateReader state) {
+        ACLTokenBuilder builder = ACLTokenBuilder.from(token);
+        return token.identity().isEmpty() || storesIdentities(state)
+                ? builder
+                : builder.identity("").identityName("");
+    }
+
     /** Writes a token whose links were checked. */
     static void write(ACLToken token, @Nullable ACLToken existing, Transaction transaction) {
         if (existing != null && !existing.secretId().equals(token.secretId())) {
@@ -88,7 +102,7 @@ public final class ApplyTokens implements CommandHandler<ACLTokenBatchSetRequest
         }
         transaction.put(
                 AclTables.TOKENS,
-                ACLTokenBuilder.from(token)
+                storable(token, transaction)
                         .raftIndex(RowIndexes.of(existing == null ? null : existing.raftIndex(), transaction))
                         .build());
     }

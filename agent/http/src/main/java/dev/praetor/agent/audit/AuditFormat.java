@@ -28,6 +28,10 @@ final class AuditFormat {
         out.beginObject();
         member(out, "accessor_id", token.accessorId());
         member(out, "description", token.description());
+        if (!token.identity().isEmpty()) {
+            member(out, "identity", token.identity());
+            member(out, "author", token.author());
+        }
         member(
                 out,
                 "create_time",

@@ -143,12 +143,12 @@ public final class AuditLog implements RequestAuditor, AutoCloseable {
             return unidentified("");
         }
         return granted.token() == null
-                ? new TokenSummary(granted.accessorId(), "", null, null, false)
+                ? new TokenSummary(granted.accessorId(), "", "", "", null, null, false)
                 : granted.token();
     }
 
     private static TokenSummary unidentified(String reason) {
-        return new TokenSummary("", reason, null, null, false);
+        return new TokenSummary("", reason, "", "", null, null, false);
     }
 
     /** Writes the queued events and closes the sinks. Blocks for a few seconds at most per sink. */

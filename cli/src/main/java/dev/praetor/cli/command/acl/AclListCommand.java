@@ -11,7 +11,7 @@ public final class AclListCommand extends AclCommand {
     public enum ListKind {
         POLICY("policies", "Also shows hashes and Raft indexes."),
         ROLE("roles", "Also shows hashes and Raft indexes."),
-        TOKEN("tokens", "Also shows each token's hash and Raft indexes."),
+
         AUTH_METHOD("auth-methods", "Also shows each auth method's Raft indexes.");
 
         private final String path;

@@ -1,5 +1,6 @@
 package dev.praetor.cli.command.acl;
 
+import dev.praetor.base.go.GoQuote;
 import dev.praetor.cli.format.Fields;
 import dev.praetor.cli.format.GoTimeText;
 import dev.praetor.cli.format.JsonLayout;
@@ -18,7 +19,7 @@ public final class TokenView implements AclView {
             .with("", "AccessorID", "SecretID", "Description")
             .and(Grants.TOKEN_LAYOUT)
             .with(false, "Local")
-            .optional("AuthMethod", "ExpirationTTL", "ExpirationTime")
+            .optional("AuthMethod", "Identity", "IdentityName", "ExpirationTTL", "ExpirationTime")
             .with(ZERO_TIME, "CreateTime")
             .optional("Hash");
 
@@ -48,11 +49,19 @@ public final class TokenView implements AclView {
         lines.line("Local", String.valueOf(Fields.flag(token, "Local")));
         String method = Fields.text(token, "AuthMethod");
         lines.lineIfAny("Auth Method", method.isEmpty() ? "" : method + " (Namespace: )");
+        lines.lineIfAny("Identity", printable(token, "Identity"));
+        lines.lineIfAny("Identity Name", printable(token, "IdentityName"));
         lines.line("Create Time", time(token, "CreateTime"));
         lines.lineIfAny("Expiration Time", time(token, "ExpirationTime"));
         if (meta) {
             Metadata.appendHashAndIndexes(lines, token);
         }
+    }
+
+    /** Claims come from outside the cluster, and must not add lines to the output. */
+    private static String printable(Map<String, @Nullable Object> token, String field) {
+        String text = Fields.text(token, field);
+        return text.codePoints().anyMatch(Character::isISOControl) ? GoQuote.quote(text) : text;
     }
 
     private static String time(Map<String, @Nullable Object> token, String field) {

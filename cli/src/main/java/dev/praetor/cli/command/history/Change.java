@@ -54,7 +54,7 @@ public record Change(Map<String, @Nullable Object> fields) {
         return isDrain() ? Excerpt.of(MaintenanceChecks.reasonIn(Fields.text(object("After"), "Notes"))) : "";
     }
 
-    /** Returns the description of the author's token, or else its accessor ID. Empty if there was no token. */
+    /** Returns the author's name, or else the token's accessor ID. Empty if there was no token. */
     public String authorName() {
         String description = Fields.text(object("Author"), "Description");
         if (!description.isEmpty()) {

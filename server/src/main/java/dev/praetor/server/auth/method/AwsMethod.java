@@ -28,7 +28,7 @@ record AwsMethod(AwsSettings settings, AwsApi api) implements AuthMethod {
         SignedRequest entityRequest = token.entity();
         if (entityRequest == null) {
             settings.checkTrusted(arn.canonical());
-            return identity(settings, arn.name(), id, caller.account(), "", Map.of());
+            return identity(settings, arn.canonical(), arn.name(), id, caller.account(), "", Map.of());
         }
         checkServerId(entityRequest);
         AwsApi.Entity entity = api.entity(entityRequest, token.entityAction());
@@ -37,7 +37,7 @@ record AwsMethod(AwsSettings settings, AwsApi api) implements AuthMethod {
             throw new MethodException("unique id mismatch in login token");
         }
         settings.checkTrusted(entity.arn());
-        return identity(settings, arn.name(), id, caller.account(), entity.path(), entity.tags());
+        return identity(settings, arn.canonical(), arn.name(), id, caller.account(), entity.path(), entity.tags());
     }
 
     private void checkServerId(SignedRequest request) throws MethodException {
@@ -52,11 +52,18 @@ record AwsMethod(AwsSettings settings, AwsApi api) implements AuthMethod {
     }
 
     static Identity emptyIdentity(AwsSettings settings) {
-        return identity(settings, "", "", "", "", Map.of());
+        return identity(settings, "", "", "", "", "", Map.of());
     }
 
+    /** The subject is an ARN without a session name, which the caller chooses when it assumes a role. */
     private static Identity identity(
-            AwsSettings settings, String name, String id, String account, String path, Map<String, String> allTags) {
+            AwsSettings settings,
+            String subject,
+            String name,
+            String id,
+            String account,
+            String path,
+            Map<String, String> allTags) {
         Map<String, String> tags = new HashMap<>();
         settings.tags().forEach(tag -> tags.put(tag, allTags.getOrDefault(tag, "")));
         Map<String, String> projected = new HashMap<>(Map.of(
@@ -68,6 +75,6 @@ record AwsMethod(AwsSettings settings, AwsApi api) implements AuthMethod {
             projected.put(SelectorNames.ENTITY_PATH, path);
             tags.forEach((tag, value) -> projected.put(SelectorNames.ENTITY_TAGS + "." + tag, value));
         }
-        return new Identity(selectable, projected);
+        return new Identity(subject, "", selectable, projected);
     }
 }

@@ -2,6 +2,8 @@ package dev.praetor.server.auth.method;
 
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.json.JsonNumber;
+import dev.praetor.model.wire.JsonWriter;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -22,7 +24,7 @@ record ClaimMapping(Map<String, String> values, Map<String, String> lists) {
         values.values().forEach(name -> noValues.put(name, ""));
         Map<String, List<String>> noLists = new TreeMap<>();
         lists.values().forEach(name -> noLists.put(name, List.of()));
-        return identity(noValues, noLists);
+        return identity("", "", noValues, noLists);
     }
 
     /** Claims that the token does not have are missing in selectors and empty in names, as in Consul. */
@@ -41,14 +43,30 @@ record ClaimMapping(Map<String, String> values, Map<String, String> lists) {
                 foundLists.put(mapping.getValue(), list(mapping.getKey(), claim));
             }
         }
-        return identity(foundValues, foundLists);
+        String email = "true".equals(text(claims.all().get("email_verified")))
+                        && claims.all().get("email") instanceof String address
+                ? address
+                : "";
+        return identity(subject(claims, foundValues), email, foundValues, foundLists);
     }
 
-    private Identity identity(Map<String, String> knownValues, Map<String, List<String>> knownLists) {
+    /** A JWT need not have a subject. The mapped claims are then all that tells its holders apart. */
+    private static String subject(Claims claims, Map<String, String> mapped) {
+        if (claims.all().get("sub") instanceof String subject && !subject.isEmpty()) {
+            return subject;
+        }
+        JsonWriter out = new JsonWriter();
+        out.any(mapped);
+        return new String(out.toByteArray(), StandardCharsets.UTF_8);
+    }
+
+    private Identity identity(
+            String subject, String email, Map<String, String> knownValues, Map<String, List<String>> knownLists) {
         Map<String, String> projected = new HashMap<>();
         values.values().forEach(name -> projected.put(SelectorNames.VALUE + "." + name, ""));
         knownValues.forEach((name, value) -> projected.put(SelectorNames.VALUE + "." + name, value));
-        return new Identity(Map.of(SelectorNames.VALUE, knownValues, SelectorNames.LIST, knownLists), projected);
+        return new Identity(
+                subject, email, Map.of(SelectorNames.VALUE, knownValues, SelectorNames.LIST, knownLists), projected);
     }
 
     /**

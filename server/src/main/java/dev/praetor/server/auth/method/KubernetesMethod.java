@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  */
 record KubernetesMethod(KubernetesApi api) implements AuthMethod {
 
-    static final Identity EMPTY_IDENTITY = identity("", "", "");
+    static final Identity EMPTY_IDENTITY = identity("", "", "", "");
 
     private static final String SERVICE_NAME = "consul.hashicorp.com/service-name";
 
@@ -41,7 +41,8 @@ record KubernetesMethod(KubernetesApi api) implements AuthMethod {
         if (!name[0].equals("system") || !name[1].equals("serviceaccount")) {
             throw new MethodException("lookup failed: username returned is not a service account");
         }
-        return identity(name[2], serviceName(name[2], name[3]), text(user, "uid"));
+        // The subject is the account's own name, because whoever may edit an account can choose its annotation.
+        return identity(name[2] + "/" + name[3], name[2], serviceName(name[2], name[3]), text(user, "uid"));
     }
 
     private String serviceName(String namespace, String account) throws MethodException {
@@ -68,10 +69,10 @@ record KubernetesMethod(KubernetesApi api) implements AuthMethod {
         return EMPTY_IDENTITY;
     }
 
-    private static Identity identity(String namespace, String name, String uid) {
+    private static Identity identity(String subject, String namespace, String name, String uid) {
         Map<String, String> account = Map.of("namespace", namespace, "name", name, "uid", uid);
         Map<String, String> projected = new TreeMap<>();
         account.forEach((field, value) -> projected.put(SelectorNames.SERVICE_ACCOUNT + "." + field, value));
-        return new Identity(Map.of(SelectorNames.SERVICE_ACCOUNT, account), projected);
+        return new Identity(subject, "", Map.of(SelectorNames.SERVICE_ACCOUNT, account), projected);
     }
 }

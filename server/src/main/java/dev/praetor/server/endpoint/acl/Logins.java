@@ -16,6 +16,7 @@ import dev.praetor.model.acl.ACLTemplatedPolicyVariables;
 import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.acl.ACLTokenBuilder;
 import dev.praetor.model.error.ErrorCode;
+import dev.praetor.model.history.AuthorNames;
 import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.protocol.AclMethods;
 import dev.praetor.protocol.RpcException;
@@ -24,6 +25,7 @@ import dev.praetor.server.auth.method.BindingRule;
 import dev.praetor.server.auth.method.Bindings;
 import dev.praetor.server.auth.method.Grants;
 import dev.praetor.server.auth.method.Identity;
+import dev.praetor.server.auth.method.MethodException;
 import dev.praetor.server.auth.method.TokenNameFormat;
 import dev.praetor.server.endpoint.Responses;
 import dev.praetor.state.acl.AclTables;
@@ -101,7 +103,7 @@ final class Logins {
                 .runBlocking(() -> {
                     Identity identity = verification.run();
                     Grants grants = Bindings.of(rules(method.name()), identity, PolicyTemplates.INSTANCE);
-                    return token(method, TokenNameFormat.apply(method, identity), description, grants);
+                    return token(method, identity, description, grants);
                 })
                 .then(token -> write(method, token).otherwise(Logins::<RpcResponse<ACLToken>>toPermissionError));
     }
@@ -127,7 +129,9 @@ final class Logins {
                         .toList();
     }
 
-    private ACLToken token(ACLAuthMethod method, String name, String description, Grants grants) {
+    private ACLToken token(ACLAuthMethod method, Identity identity, String description, Grants grants)
+            throws MethodException {
+        String name = TokenNameFormat.apply(method, identity);
         List<ACLTemplatedPolicy> templated = new ArrayList<>();
         for (Grants.TemplatedPolicy policy : grants.templatedPolicies()) {
             String variable = policy.variable();
@@ -149,6 +153,8 @@ final class Logins {
                 .templatedPolicies(templated)
                 .local(!method.tokenLocality().equals("global"))
                 .authMethod(method.name())
+                .identity(method.name() + ":" + identity.subject())
+                .identityName(AuthorNames.identityName(name.isEmpty() ? identity.email() : name))
                 .expirationTtl(method.maxTokenTtl())
                 .build();
     }

@@ -178,6 +178,8 @@ final class TokenReads {
                 token.templatedPolicies(),
                 token.local(),
                 token.authMethod(),
+                token.identity(),
+                token.identityName(),
                 token.expirationTime(),
                 token.createTime(),
                 token.hash(),

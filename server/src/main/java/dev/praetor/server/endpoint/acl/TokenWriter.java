@@ -62,6 +62,9 @@ final class TokenWriter {
         if (!login && !token.authMethod().isEmpty()) {
             throw new RpcException("AuthMethod field is disallowed outside of login");
         }
+        if (!login && !(token.identity().isEmpty() && token.identityName().isEmpty())) {
+            throw new RpcException("Identity and IdentityName are disallowed outside of login");
+        }
         return write(
                 ACLTokenBuilder.from(token)
                         .accessorId(accessor)
@@ -123,7 +126,7 @@ final class TokenWriter {
         if (existing == null) {
             throw new RpcException("Cannot find token \"" + token.accessorId() + "\"");
         }
-        if (!token.secretId().isEmpty() && !token.secretId().equals(existing.secretId())) {
+        if (changes(token.secretId(), existing.secretId())) {
             throw new RpcException("Changing a token's SecretID is not permitted");
         }
         if (!token.accessorId().equals(existing.accessorId())) {
@@ -132,7 +135,10 @@ final class TokenWriter {
         if (token.local() != existing.local()) {
             throw new RpcException("Cannot toggle local mode of " + token.accessorId());
         }
-        if (!token.authMethod().isEmpty() && !token.authMethod().equals(existing.authMethod())) {
+        if (changes(token.identity(), existing.identity()) || changes(token.identityName(), existing.identityName())) {
+            throw new RpcException("Cannot change Identity or IdentityName of " + token.accessorId());
+        }
+        if (changes(token.authMethod(), existing.authMethod())) {
             throw new RpcException("Cannot change AuthMethod of " + token.accessorId());
         }
         boolean expirationChanged =
@@ -143,9 +149,16 @@ final class TokenWriter {
         return ACLTokenBuilder.from(token)
                 .secretId(existing.secretId())
                 .authMethod(existing.authMethod())
+                .identity(existing.identity())
+                .identityName(existing.identityName())
                 .expirationTime(existing.expirationTime())
                 .createTime(existing.createTime())
                 .build();
+    }
+
+    /** An update may omit an immutable field. */
+    private static boolean changes(String requested, String stored) {
+        return !requested.isEmpty() && !requested.equals(stored);
     }
 
     private @Nullable ACLToken findUnexpired(String accessor) {

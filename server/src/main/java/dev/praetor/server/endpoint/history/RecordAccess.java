@@ -105,8 +105,8 @@ public record RecordAccess(Authorizer authorizer, Access keyAccess, Access listA
     }
 
     /**
-     * Removes the author's description, address and node, unless the token has {@code acl:read}, and a trial's keys and
-     * canaries that the token cannot read.
+     * Redacts the author, unless the token has {@code acl:read}, and removes a trial's keys and canaries that the token
+     * cannot read.
      */
     public HistoryRecord redact(HistoryRecord record) {
         HistoryRecord visible = record.kind() == HistoryKind.TRIAL

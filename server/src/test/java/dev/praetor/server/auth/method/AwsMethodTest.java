@@ -201,7 +201,9 @@ final class AwsMethodTest {
     void identifiesAnAssumedRoleByRoleName() throws MethodException {
         respondWithCaller("arn:aws:sts::1234567890:assumed-role/my-role/session", "AROA:session");
 
-        assertThat(method(Map.of()).login(token("")).projected())
+        Identity identity = method(Map.of()).login(token(""));
+        assertThat(identity.subject()).isEqualTo("arn:aws:iam::1234567890:role/my-role");
+        assertThat(identity.projected())
                 .isEqualTo(Map.of("entity_name", "my-role", "entity_id", "AROA", "account_id", "1234567890"));
     }
 

@@ -24,6 +24,8 @@ final class BindingsTest {
 
     private static Identity identity(String user, String team, String env, List<String> groups) {
         return new Identity(
+                "ada",
+                "",
                 Map.of("value", Map.of("user", user, "team", team, "env", env), "list", Map.of("groups", groups)),
                 Map.of("value.user", user, "value.team", team, "value.env", env));
     }

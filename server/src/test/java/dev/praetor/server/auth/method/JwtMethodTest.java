@@ -64,9 +64,13 @@ final class JwtMethodTest {
         }
         assertThat(method.login(lines.getFirst().replaceFirst(" .*", "")))
                 .isEqualTo(new Identity(
+                        "alice",
+                        "",
                         Map.of(
-                                "value", Map.of("user", "alice", "team", "red", "env", "prod"),
-                                "list", Map.of("groups", List.of("ops", "dev"))),
+                                "value",
+                                Map.of("user", "alice", "team", "red", "env", "prod"),
+                                "list",
+                                Map.of("groups", List.of("ops", "dev"))),
                         Map.of("value.user", "alice", "value.team", "red", "value.env", "prod")));
     }
 
@@ -206,16 +210,48 @@ final class JwtMethodTest {
         assertThat(projected).isEqualTo(Map.of("value.name", text, "value.deep", text));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        'sub':'u1','email':'a@b.c','email_verified':true   | u1        | a@b.c
+        'sub':'u1','email':'a@b.c','email_verified':'true' | u1        | a@b.c
+        'sub':'u1','email':'a@b.c','email_verified':false  | u1        | ``
+        'sub':'u1','email':'a@b.c'                         | u1        | ``
+        'n':'x'                                            | {"n":"x"} | ``
+        """)
+    void identifiesTheHolderByVerifiedClaims(String claims, String subject, String email) throws MethodException {
+        AuthMethod method = method(Map.of("ClaimMappings", Map.of("n", "n")));
+
+        assertThat(method.login(token("{'exp':NOW," + claims + "}")))
+                .extracting(Identity::subject, Identity::email)
+                .containsExactly(subject, email);
+    }
+
+    @Test
+    void longSubjectsStayDistinct() throws MethodException {
+        AuthMethod method = method(Map.of());
+        String claims = "{'exp':NOW,'sub':'" + "x".repeat(5000);
+
+        assertThat(method.login(token(claims + "a'}")).subject())
+                .hasSizeLessThan(400)
+                .isNotEqualTo(method.login(token(claims + "b'}")).subject());
+    }
+
     @Test
     void omitsMissingClaims() throws MethodException {
         AuthMethod method = method(Map.of("ClaimMappings", Map.of("n", "n"), "ListClaimMappings", Map.of("g", "g")));
 
         assertThat(method.login(token("{'exp':NOW,'g':'one'}")))
                 .isEqualTo(new Identity(
-                        Map.of("value", Map.of(), "list", Map.of("g", List.of("one"))), Map.of("value.n", "")));
+                        "{}",
+                        "",
+                        Map.of("value", Map.of(), "list", Map.of("g", List.of("one"))),
+                        Map.of("value.n", "")));
         assertThat(method.emptyIdentity())
                 .isEqualTo(new Identity(
-                        Map.of("value", Map.of("n", ""), "list", Map.of("g", List.of())), Map.of("value.n", "")));
+                        "",
+                        "",
+                        Map.of("value", Map.of("n", ""), "list", Map.of("g", List.of())),
+                        Map.of("value.n", "")));
     }
 
     @ParameterizedTest

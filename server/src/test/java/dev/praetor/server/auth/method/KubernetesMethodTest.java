@@ -71,6 +71,8 @@ final class KubernetesMethodTest {
 
         assertThat(identity)
                 .isEqualTo(new Identity(
+                        "default/demo",
+                        "",
                         Map.of("serviceaccount", Map.of("namespace", "default", "name", "demo", "uid", "u-1")),
                         Map.of(
                                 "serviceaccount.namespace", "default",
@@ -90,7 +92,9 @@ final class KubernetesMethodTest {
     void annotationOverridesTheServiceName() throws MethodException {
         account("'consul.hashicorp.com/service-name':'actual'");
 
-        assertThat(method(server.url()).login(TOKEN).projected()).containsEntry("serviceaccount.name", "actual");
+        Identity identity = method(server.url()).login(TOKEN);
+        assertThat(identity.projected()).containsEntry("serviceaccount.name", "actual");
+        assertThat(identity.subject()).isEqualTo("default/demo");
     }
 
     @Test

@@ -16,7 +16,7 @@ class TokenNameFormatTest {
                         .type("jwt")
                         .tokenNameFormat(format)
                         .build(),
-                new Identity(Map.of(), Map.of("value.user", "ada")));
+                new Identity("ada", "", Map.of(), Map.of("value.user", "ada")));
     }
 
     @Test

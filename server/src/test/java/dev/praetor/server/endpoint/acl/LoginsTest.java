@@ -51,7 +51,7 @@ class LoginsTest {
                                 "");
                     }
                     writeMethod();
-                    return new Identity(Map.of(), Map.of());
+                    return new Identity("ada", "", Map.of(), Map.of());
                 })
                 .map(token -> token.value().serviceIdentities().getFirst().serviceName())
                 .otherwise(cause -> Reply.of(cause.getMessage()))

@@ -238,7 +238,7 @@ class HistoryMethodsTest {
         assertThat(records(leader, token.secretId(), "'Kinds': ['key']")
                         .getFirst()
                         .author())
-                .isEqualTo(new Author("request", token.accessorId(), "", ""));
+                .isEqualTo(new Author("request", token.accessorId(), "ci", ""));
         assertThat(records("token").getFirst().author().description()).isEqualTo("Initial Management Token");
         assertThat(records("policy").getLast().author()).isEqualTo(Author.CLUSTER);
     }

@@ -9,6 +9,7 @@ import dev.praetor.agent.http.QueryMetaHeaders;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.agent.http.Routes;
+import dev.praetor.base.Lists;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.acl.ACLTokenBuilder;
@@ -22,8 +23,11 @@ import dev.praetor.model.acl.ACLTokenListStub;
 import dev.praetor.model.acl.ACLTokenListStubCodec;
 import dev.praetor.model.acl.ACLTokenResponse;
 import dev.praetor.model.acl.ACLTokenSetRequest;
+import dev.praetor.model.history.AuthorNames;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.protocol.AclMethods;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** {@code /v1/acl/token} and {@code /v1/acl/tokens} (http-api.md rows 27 to 33). */
 record TokenEndpoints(AclApi acl) {
@@ -34,7 +38,7 @@ record TokenEndpoints(AclApi acl) {
     void register(Routes routes) {
         Handler item = acl.endpoint(this::handleItem);
         routes.get("/v1/acl/tokens", "List tokens")
-                .query(BLOCKING, "policy=ID role=ID authmethod=NAME servicename=NAME")
+                .query(BLOCKING, "policy=ID role=ID authmethod=NAME servicename=NAME identity=NAME")
                 .returns(ACLTokenListStub[].class)
                 .onWorker()
                 .handler(acl.endpoint(this::list));
@@ -78,8 +82,22 @@ record TokenEndpoints(AclApi acl) {
                 request.parameters().text("servicename"),
                 acl.common().datacenter(request),
                 options);
+        String identity = request.parameters().text("identity");
+        if (identity.isEmpty() && request.parameters().has("identity")) {
+            // A script that revokes the listed tokens must not get all of them.
+            throw new HttpError(400, "The identity parameter is empty; omit it to list all tokens");
+        }
         return QueryMetaHeaders.onFailure(acl.call(AclMethods.TOKEN_LIST, call, request)
-                .map(response -> AclApi.list(response.tokens(), ACLTokenListStubCodec.INSTANCE, response.meta())));
+                .map(response -> AclApi.list(
+                        identity.isEmpty() ? response.tokens() : ofIdentity(response.tokens(), identity),
+                        ACLTokenListStubCodec.INSTANCE,
+                        response.meta())));
+    }
+
+    private static List<ACLTokenListStub> ofIdentity(@Nullable List<ACLTokenListStub> tokens, String identity) {
+        return Lists.orEmpty(tokens).stream()
+                .filter(token -> AuthorNames.selects(identity, token.identity(), token.identityName()))
+                .toList();
     }
 
     private Reply<Response> self(Request request) {
