@@ -1,21 +1,25 @@
 package dev.praetor.bench.load;
 
 import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /** Encodes and sends DNS queries (RFC 1035). */
 public final class DnsQueries {
 
     private static final int A = 1;
+    private static final int PTR = 12;
     private static final int SRV = 33;
     private static final int NXDOMAIN = 3;
     private static final int HEADER_BYTES = 12;
@@ -46,14 +50,6 @@ public final class DnsQueries {
             throw new IOException("no answer records, with DNS response code " + (response.get(3) & 0xF));
         }
         return response.getShort(6);
-    }
-
-    /** Like {@link #resolve}, but fails unless the response says that the name does not exist. */
-    public static void resolveMissing(InetSocketAddress server, byte[] query, Duration timeout) throws IOException {
-        int code = exchange(server, query, timeout).get(3) & 0xF;
-        if (code != NXDOMAIN) {
-            throw new IOException("expected NXDOMAIN, got DNS response code " + code);
-        }
     }
 
     /** Returns the IPv4 addresses of a name, which are none if it does not exist. */
@@ -89,19 +85,46 @@ public final class DnsQueries {
         }
     }
 
-    private static ByteBuffer exchange(InetSocketAddress server, byte[] query, Duration timeout) throws IOException {
+    /** Sends a query over UDP, and returns the response. */
+    public static ByteBuffer exchange(InetSocketAddress server, byte[] query, Duration timeout) throws IOException {
         try (DatagramSocket socket = new DatagramSocket()) {
             socket.setSoTimeout((int) timeout.toMillis());
             socket.send(new DatagramPacket(query, query.length, server));
             byte[] response = new byte[EDNS_BYTES];
-            socket.receive(new DatagramPacket(response, response.length));
-            return ByteBuffer.wrap(response);
+            DatagramPacket packet = new DatagramPacket(response, response.length);
+            socket.receive(packet);
+            return ByteBuffer.wrap(Arrays.copyOf(response, packet.getLength()));
+        }
+    }
+
+    /** Sends a query on a new TCP connection, and returns the response. */
+    public static ByteBuffer exchangeOverTcp(InetSocketAddress server, byte[] query, Duration timeout)
+            throws IOException {
+        try (Socket socket = new Socket(server.getAddress(), server.getPort())) {
+            socket.setSoTimeout((int) timeout.toMillis());
+            socket.getOutputStream()
+                    .write(ByteBuffer.allocate(Short.BYTES + query.length)
+                            .putShort((short) query.length)
+                            .put(query)
+                            .array());
+            DataInputStream in = new DataInputStream(socket.getInputStream());
+            return ByteBuffer.wrap(in.readNBytes(in.readUnsignedShort()));
         }
     }
 
     /** Returns whether a response reports success and has at least one answer record. */
-    static boolean hasAnswers(ByteBuffer response) {
+    public static boolean hasAnswers(ByteBuffer response) {
         return (response.get(3) & 0xF) == 0 && response.getShort(6) != 0;
+    }
+
+    /** Returns whether a response says that the name does not exist. */
+    public static boolean isMissing(ByteBuffer response) {
+        return (response.get(3) & 0xF) == NXDOMAIN;
+    }
+
+    /** A query for the name of an IPv4 address, with EDNS. */
+    public static byte[] reverse(String address) {
+        return query(String.join(".", List.of(address.split("\\.", -1)).reversed()) + ".in-addr.arpa", PTR);
     }
 
     private static byte[] query(String name, int type) {

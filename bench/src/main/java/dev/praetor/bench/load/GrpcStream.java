@@ -43,7 +43,7 @@ final class GrpcStream implements Closeable {
     private int streamWindow = FIRST_WINDOW;
     private int connectionWindow = FIRST_WINDOW;
 
-    GrpcStream(String source, InetSocketAddress server, String method) throws IOException {
+    GrpcStream(String source, InetSocketAddress server, String method, String token) throws IOException {
         socket.bind(new InetSocketAddress(source, 0));
         socket.setTcpNoDelay(true);
         socket.connect(server);
@@ -74,6 +74,7 @@ final class GrpcStream implements Closeable {
                         header(":path", method),
                         header(":authority", "bench"),
                         header("content-type", "application/grpc"),
+                        header("x-consul-token", token),
                         header("te", "trailers")));
     }
 

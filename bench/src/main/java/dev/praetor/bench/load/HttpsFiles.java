@@ -1,22 +1,15 @@
 package dev.praetor.bench.load;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
 import java.security.KeyStore;
-import java.security.PrivateKey;
-import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
-import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.ArrayList;
-import java.util.Base64;
-import java.util.HexFormat;
 import java.util.List;
-import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
@@ -26,12 +19,6 @@ import javax.net.ssl.TrustManagerFactory;
  * @param directory the directory that contains the files
  */
 public record HttpsFiles(Path directory) {
-
-    /** The PKCS #8 prefix of a P-256 key: version, algorithm and curve. */
-    private static final byte[] ALGORITHM = HexFormat.of().parseHex("020100301306072a8648ce3d020106082a8648ce3d030107");
-
-    private static final int SEQUENCE = 0x30;
-    private static final int OCTETS = 0x04;
 
     /** Generates the files with an executable. */
     public static HttpsFiles create(String executable, Path directory) throws IOException, InterruptedException {
@@ -59,14 +46,17 @@ public record HttpsFiles(Path directory) {
     }
 
     /** Returns the agent's TLS configuration fragment. */
-    public String configuration(boolean clientCertificates) {
-        return """
-            "tls": {"https": {"ca_file": "%s", "cert_file": "%s", "key_file": "%s", "verify_incoming": %s}}\
-            """.formatted(
+    public String configuration() {
+        return "\"tls\": {\"https\": {" + serverFields() + "}}";
+    }
+
+    /** Returns the JSON fields that name the CA and the server's certificate. */
+    public String serverFields() {
+        return "\"ca_file\": \"%s\", \"cert_file\": \"%s\", \"key_file\": \"%s\""
+                .formatted(
                         caFile(),
                         directory.resolve("dc1-server-consul-0.pem"),
-                        directory.resolve("dc1-server-consul-0-key.pem"),
-                        clientCertificates);
+                        directory.resolve("dc1-server-consul-0-key.pem"));
     }
 
     /** Returns the configuration fragment for RPC with mutual TLS. The role is "server" or "client". */
@@ -80,54 +70,20 @@ public record HttpsFiles(Path directory) {
                         directory.resolve("dc1-" + role + "-consul-0-key.pem"));
     }
 
-    /** Returns the TLS identity for clients, which present their certificate on request. */
-    public HttpsIdentity client() throws IOException {
-        try {
+    /** Returns a context that trusts the CA. */
+    public SSLContext trustingContext() throws IOException {
+        try (InputStream in = Files.newInputStream(caFile())) {
             KeyStore trusted = KeyStore.getInstance("PKCS12");
             trusted.load(null, null);
-            trusted.setCertificateEntry("authority", certificate(caFile()));
+            trusted.setCertificateEntry(
+                    "ca", CertificateFactory.getInstance("X.509").generateCertificate(in));
             TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
             trust.init(trusted);
-            KeyStore keyStore = KeyStore.getInstance("PKCS12");
-            keyStore.load(null, null);
-            keyStore.setKeyEntry("client", key(), new char[0], new Certificate[] {
-                certificate(directory.resolve("dc1-client-consul-0.pem"))
-            });
-            KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-            keys.init(keyStore, new char[0]);
-            return new HttpsIdentity(keys, trust);
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(null, trust.getTrustManagers(), null);
+            return context;
         } catch (GeneralSecurityException e) {
             throw new IOException(e);
         }
-    }
-
-    private static Certificate certificate(Path file) throws IOException, GeneralSecurityException {
-        try (InputStream in = Files.newInputStream(file)) {
-            return CertificateFactory.getInstance("X.509").generateCertificate(in);
-        }
-    }
-
-    /** Reads the client key. The file is in SEC 1 format, and the JDK needs PKCS #8. */
-    private PrivateKey key() throws IOException, GeneralSecurityException {
-        String text = Files.readString(directory.resolve("dc1-client-consul-0-key.pem"));
-        byte[] key = Base64.getMimeDecoder().decode(text.replaceAll("-----[A-Z ]+-----", ""));
-        byte[] encoded = element(SEQUENCE, ALGORITHM, element(OCTETS, key));
-        return KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(encoded));
-    }
-
-    /** Encodes a DER element shorter than 256 bytes. */
-    private static byte[] element(int tag, byte[]... contents) throws IOException {
-        ByteArrayOutputStream content = new ByteArrayOutputStream();
-        for (byte[] each : contents) {
-            content.write(each);
-        }
-        ByteArrayOutputStream element = new ByteArrayOutputStream();
-        element.write(tag);
-        if (content.size() > 127) {
-            element.write(0x81);
-        }
-        element.write(content.size());
-        content.writeTo(element);
-        return element.toByteArray();
     }
 }

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -29,37 +30,27 @@ public final class LoadBalancer implements Closeable {
 
     public LoadBalancer(List<InetSocketAddress> agents) {
         this.agents = List.copyOf(agents);
-        agents.forEach(this::enable);
+        agents.forEach(this::reconnect);
     }
 
-    /** Takes an agent out of rotation. Its requests in flight move to another agent if their connection breaks. */
-    public void disable(InetSocketAddress agent) {
-        idle.remove(agent);
-    }
-
-    /** Puts an agent back into rotation, with new connections. */
-    public void enable(InetSocketAddress agent) {
+    /** Uses new connections to an agent from now on, because it has restarted. */
+    public void reconnect(InetSocketAddress agent) {
         idle.put(agent, new ConcurrentLinkedDeque<>());
     }
 
     /** Sends an HTTP request. Returns the response if its status is 200. */
     public Optional<SimpleClient.Result> call(byte[] request) {
-        while (!closed) {
-            InetSocketAddress agent = randomAgent();
-            Deque<SimpleClient> pool = idle.get(agent);
-            if (pool == null) {
-                continue;
+        InetSocketAddress agent = randomAgent();
+        try {
+            return closed
+                    ? Optional.empty()
+                    : Optional.of(call(agent, Objects.requireNonNull(idle.get(agent)), request));
+        } catch (IOException failure) {
+            if (!closed) {
+                fail(agent, failure);
             }
-            try {
-                return Optional.of(call(agent, pool, request));
-            } catch (IOException failure) {
-                if (!closed && (failure instanceof RequestRejectedException || idle.containsKey(agent))) {
-                    fail(agent, failure);
-                    break;
-                }
-            }
+            return Optional.empty();
         }
-        return Optional.empty();
     }
 
     private SimpleClient.Result call(InetSocketAddress agent, Deque<SimpleClient> pool, byte[] request)

@@ -28,7 +28,7 @@ public final class Requests {
         return request("DELETE", path, new byte[0]);
     }
 
-    private static byte[] request(String method, String path, byte[] body) {
+    public static byte[] request(String method, String path, byte[] body) {
         byte[] head = (method + " " + path + " HTTP/1.1\r\nHost: bench\r\nContent-Length: " + body.length + "\r\n\r\n")
                 .getBytes(StandardCharsets.UTF_8);
         byte[] request = Arrays.copyOf(head, head.length + body.length);
@@ -38,8 +38,13 @@ public final class Requests {
 
     /** Returns a copy of the request with an ACL token header. */
     public static byte[] withToken(byte[] request, String token) {
+        return withHeader(request, "X-Consul-Token: " + token);
+    }
+
+    /** Returns a copy of the request with another header line. */
+    public static byte[] withHeader(byte[] request, String header) {
         return new String(request, StandardCharsets.ISO_8859_1)
-                .replaceFirst("\r\n", "\r\nX-Consul-Token: " + token + "\r\n")
+                .replaceFirst("\r\n", "\r\n" + header + "\r\n")
                 .getBytes(StandardCharsets.ISO_8859_1);
     }
 }

@@ -12,11 +12,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Simulated sidecars, each with its own connection and delta ADS stream. They subscribe and acknowledge as Envoy does.
@@ -44,58 +42,43 @@ public final class SidecarFleet implements Closeable {
     private static final int PER_SOURCE_ADDRESS = 300;
 
     private final InetSocketAddress server;
-    private final @Nullable Consumer<String> observer;
+    private final Consumer<String> observer;
     private final List<GrpcStream> streams = new ArrayList<>();
-    private final List<Thread> threads = new ArrayList<>();
-    private final AtomicLong responses = new AtomicLong();
-    private final AtomicLong bytes = new AtomicLong();
     private final AtomicInteger ready = new AtomicInteger();
     private final AtomicReference<Exception> failure = new AtomicReference<>();
-    private volatile byte[] routes = new byte[0];
-
-    public SidecarFleet(InetSocketAddress server) {
-        this(server, null);
-    }
 
     /** @param observer receives each response on its sidecar's thread, one character per byte */
-    public SidecarFleet(InetSocketAddress server, @Nullable Consumer<String> observer) {
+    public SidecarFleet(InetSocketAddress server, Consumer<String> observer) {
         this.server = server;
         this.observer = observer;
     }
 
-    /** Starts a sidecar for a proxy in the catalog. */
-    public void connect(String node, String proxyId) throws IOException {
-        connect(node, proxyId, "");
-    }
-
     /**
-     * Starts a proxy that also subscribes to a route configuration, as a gateway does.
+     * Starts a sidecar for a proxy in the catalog.
      *
-     * @param routeName the name of the route configuration, or empty for none
+     * @param routes the names of the route configurations that its listeners refer to
      */
-    public void connect(String node, String proxyId, String routeName) throws IOException {
+    public void connect(String node, String proxyId, String token, List<String> routes) throws IOException {
         GrpcStream stream =
-                new GrpcStream(LoadClient.sourceAddress(streams.size() / PER_SOURCE_ADDRESS), server, METHOD);
+                new GrpcStream(LoadClient.sourceAddress(streams.size() / PER_SOURCE_ADDRESS), server, METHOD, token);
         streams.add(stream);
         byte[] metadata = field(3, field(1, field(1, "node_name"), field(2, field(3, node))));
-        threads.add(Thread.ofVirtual().name("sidecar").start(() -> {
+        Thread.ofVirtual().name("sidecar").start(() -> {
             try {
-                run(stream, field(1, field(1, proxyId), metadata, EXTENSIONS), routeName);
+                run(stream, field(1, field(1, proxyId), metadata, EXTENSIONS), routes);
             } catch (IOException | RuntimeException e) {
                 failure.compareAndSet(null, e);
             }
-        }));
+        });
     }
 
-    private void run(GrpcStream stream, byte[] node, String routeName) throws IOException {
+    private void run(GrpcStream stream, byte[] node, List<String> routes) throws IOException {
         Set<String> clusters = new HashSet<>(Set.of("local_app"));
         Set<String> seen = new HashSet<>();
         stream.send(concat(node, field(2, CLUSTER)));
         while (true) {
             byte[] response = stream.receive();
-            if (observer != null) {
-                observer.accept(new String(response, StandardCharsets.ISO_8859_1));
-            }
+            observer.accept(new String(response, StandardCharsets.ISO_8859_1));
             String type = Protobuf.text(response, 4);
             if (type.equals(CLUSTER)) {
                 byte[][] added = Protobuf.values(response, 2).stream()
@@ -112,29 +95,15 @@ public final class SidecarFleet implements Closeable {
             if (first && type.equals(ENDPOINTS)) {
                 stream.send(concat(node, field(2, LISTENER)));
             } else if (first && type.equals(LISTENER)) {
-                if (!routeName.isEmpty()) {
-                    stream.send(concat(node, field(2, ROUTES), field(3, routeName)));
+                if (!routes.isEmpty()) {
+                    stream.send(concat(
+                            node,
+                            field(2, ROUTES),
+                            concat(routes.stream().map(name -> field(3, name)).toArray(byte[][]::new))));
                 }
                 ready.incrementAndGet();
-            } else if (type.equals(ROUTES)) {
-                routes = response;
             }
-            bytes.addAndGet(response.length);
-            responses.incrementAndGet();
         }
-    }
-
-    /** Returns the latest response with route configurations, one character per byte. */
-    public String routes() {
-        return new String(routes, StandardCharsets.ISO_8859_1);
-    }
-
-    public long responses() {
-        return responses.get();
-    }
-
-    public long responseBytes() {
-        return bytes.get();
     }
 
     /** Returns whether every sidecar has received its listeners. Throws if a stream has ended. */
@@ -144,23 +113,6 @@ public final class SidecarFleet implements Closeable {
             throw new IOException("an xDS stream ended: " + cause, cause);
         }
         return ready.get() == streams.size();
-    }
-
-    /** Stops all sidecars, so that they can be connected again. */
-    public void disconnect() throws IOException {
-        close();
-        try {
-            for (Thread thread : threads) {
-                thread.join();
-            }
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted", interrupted);
-        }
-        streams.clear();
-        threads.clear();
-        ready.set(0);
-        failure.set(null);
     }
 
     @Override

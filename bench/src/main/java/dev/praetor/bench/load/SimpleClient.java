@@ -7,11 +7,12 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import javax.net.ssl.SSLContext;
 
 /** A blocking HTTP client on a single connection. Not thread-safe. */
 public final class SimpleClient implements Closeable {
 
-    private final Socket socket = new Socket();
+    private final Socket socket;
     private final ResponseParser parser;
     private final byte[] buffer = new byte[64 * 1024];
 
@@ -22,15 +23,23 @@ public final class SimpleClient implements Closeable {
 
     /** Opens a connection with a connect and read timeout. Zero means no timeout. */
     public SimpleClient(InetSocketAddress address, Duration timeout) throws IOException {
-        this(address, timeout, true);
+        this(new Socket(), address, timeout, true);
     }
 
     /** Opens a connection that discards the bodies of successful responses. */
     public static SimpleClient discarding(InetSocketAddress address, Duration timeout) throws IOException {
-        return new SimpleClient(address, timeout, false);
+        return new SimpleClient(new Socket(), address, timeout, false);
     }
 
-    private SimpleClient(InetSocketAddress address, Duration timeout, boolean keepBody) throws IOException {
+    /** Opens an HTTPS connection. It verifies the certificate, but not the host name. */
+    public static SimpleClient overTls(SSLContext context, InetSocketAddress address, Duration timeout)
+            throws IOException {
+        return new SimpleClient(context.getSocketFactory().createSocket(), address, timeout, true);
+    }
+
+    private SimpleClient(Socket socket, InetSocketAddress address, Duration timeout, boolean keepBody)
+            throws IOException {
+        this.socket = socket;
         parser = new ResponseParser(keepBody);
         socket.setTcpNoDelay(true);
         socket.connect(address, (int) timeout.toMillis());

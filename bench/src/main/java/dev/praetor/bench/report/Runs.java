@@ -34,7 +34,7 @@ public final class Runs {
                 .sorted()
                 .toArray();
         double value = first.unit().isEmpty() ? Arrays.stream(values).sum() : median(values);
-        return new Measurement(first.name(), first.unit(), value, first.budget(), first.atLeast(), first.rejection());
+        return new Measurement(first.name(), first.unit(), value, first.budget(), first.atLeast());
     }
 
     private static double median(double[] sorted) {

@@ -6,7 +6,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * The results of one or two subjects side by side. With two, it also shows their ratio and whether it meets the budget.
@@ -15,7 +14,6 @@ public final class Table {
 
     private final List<String> subjects;
     private final Map<String, Map<String, Measurement>> rows = new LinkedHashMap<>();
-    private final List<Comparison> comparisons = new ArrayList<>();
 
     public Table(List<String> subjects) {
         this.subjects = List.copyOf(subjects);
@@ -27,18 +25,6 @@ public final class Table {
         }
     }
 
-    /** Returns a subject's results. */
-    public List<Measurement> results(String subject) {
-        return rows.values().stream()
-                .flatMap(row -> Stream.ofNullable(row.get(subject)))
-                .toList();
-    }
-
-    /** Adds a row that compares two results of the same subject. The row is omitted if either result is missing. */
-    public void compare(Comparison comparison) {
-        comparisons.add(comparison);
-    }
-
     public void print(PrintStream out) {
         List<List<String>> lines = new ArrayList<>();
         List<String> header = new ArrayList<>(List.of("metric", "unit"));
@@ -48,9 +34,6 @@ public final class Table {
         }
         lines.add(header);
         rows.forEach((name, results) -> lines.add(line(name, results)));
-        comparisons.stream()
-                .filter(each -> rows.containsKey(each.metric()) && rows.containsKey(each.base()))
-                .forEach(each -> lines.add(line(each)));
         int[] widths = new int[header.size()];
         for (List<String> line : lines) {
             for (int column = 0; column < line.size(); column++) {
@@ -80,37 +63,11 @@ public final class Table {
         if (subjects.size() == 2) {
             Measurement first = results.get(subjects.get(0));
             Measurement second = results.get(subjects.get(1));
-            // A request that only one subject rejected is not comparable work.
-            double ratio = first == null || second == null || first.rejection() != second.rejection()
-                    ? Double.NaN
-                    : first.value() / second.value();
+            double ratio = first == null || second == null ? Double.NaN : first.value() / second.value();
             line.add(Double.isFinite(ratio) ? String.format(Locale.ROOT, "%.2f", ratio) : "-");
             line.add(verdict(any, ratio));
         }
         return line;
-    }
-
-    private List<String> line(Comparison comparison) {
-        List<String> line = new ArrayList<>(List.of(comparison.name(), comparison.unit()));
-        List<Measurement> results = subjects.stream()
-                .map(subject -> new Measurement(
-                        comparison.name(),
-                        comparison.unit(),
-                        comparison.of(value(comparison.metric(), subject), value(comparison.base(), subject)),
-                        comparison.budget()))
-                .toList();
-        results.forEach(metric -> line.add(cell(metric)));
-        if (subjects.size() == 2) {
-            line.addAll(
-                    List.of("-", verdict(results.getFirst(), results.getFirst().value())));
-        }
-        return line;
-    }
-
-    /** Returns NaN if the subject has no such result or rejected the request. */
-    private double value(String name, String subject) {
-        Measurement metric = rows.getOrDefault(name, Map.of()).get(subject);
-        return metric == null || metric.rejection() != 0 ? Double.NaN : metric.value();
     }
 
     private static String verdict(Measurement metric, double ratio) {
@@ -127,8 +84,7 @@ public final class Table {
     }
 
     private static String cell(Measurement metric) {
-        String value = Double.isNaN(metric.value()) ? "-" : number(metric.value());
-        return metric.rejection() == 0 ? value : "rejected (" + metric.rejection() + ") " + value;
+        return Double.isNaN(metric.value()) ? "-" : number(metric.value());
     }
 
     private static String number(double value) {

@@ -1,5 +1,6 @@
 package dev.praetor.bench.scenario;
 
+import dev.praetor.bench.load.Pause;
 import dev.praetor.bench.report.Measurement;
 import dev.praetor.bench.report.Outcome;
 import dev.praetor.bench.subject.DefaultCluster;

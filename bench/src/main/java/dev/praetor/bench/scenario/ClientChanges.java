@@ -3,6 +3,8 @@ package dev.praetor.bench.scenario;
 import static dev.praetor.bench.scenario.PropagationRun.address;
 import static dev.praetor.bench.scenario.PropagationRun.mark;
 
+import dev.praetor.bench.load.BlockingWatcher;
+import dev.praetor.bench.load.Inbox;
 import dev.praetor.bench.load.Requests;
 import dev.praetor.bench.load.SimpleClient;
 import dev.praetor.bench.scenario.PropagationRun.Pace;
@@ -12,7 +14,6 @@ import dev.praetor.bench.subject.DefaultCluster;
 import dev.praetor.client.Balancer;
 import dev.praetor.client.Balancing;
 import dev.praetor.client.PraetorClient;
-import java.io.BufferedReader;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -21,6 +22,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +39,7 @@ record ClientChanges(PropagationRun run, DefaultCluster cluster, SimpleClient le
         """.formatted("b5a1f0de-0000-4000-8000-000000000000");
 
     static void measure(PropagationRun run) throws IOException, InterruptedException {
-        boolean praetor = isPraetor(run.executable);
+        boolean praetor = AgentProcess.isPraetor(run.executable);
         DefaultCluster cluster = run.startCluster(ClusterChanges.GRPC_CONFIG, ACL_CONFIG);
         run.underEachLeader(cluster, (_, leader) -> {
             ClientChanges changes = new ClientChanges(run, cluster, leader);
@@ -49,13 +51,6 @@ record ClientChanges(PropagationRun run, DefaultCluster cluster, SimpleClient le
             }
             changes.measureRevocation();
         });
-    }
-
-    private static boolean isPraetor(String executable) throws IOException {
-        try (BufferedReader output =
-                new ProcessBuilder(executable, "version").start().inputReader()) {
-            return output.readAllAsString().contains("Praetor");
-        }
     }
 
     private void measureIntentions(List<Step> sidecars) throws IOException {
@@ -72,7 +67,7 @@ record ClientChanges(PropagationRun run, DefaultCluster cluster, SimpleClient le
         for (int agent : cluster.clients()) {
             PraetorClient client = PraetorClient.builder().addresses(url(agent)).build();
             run.own((Closeable) client::close);
-            Inbox values = new Inbox();
+            Inbox values = new Inbox(PropagationRun.TIMEOUT);
             client.keys().watch("java").onChange(value -> values.accept(value.orElse("")));
             watches.add(change -> values.await(mark(change)));
             Balancer balancer = client.services().balancer("orders", Balancing.ROUND_ROBIN);
@@ -93,7 +88,7 @@ record ClientChanges(PropagationRun run, DefaultCluster cluster, SimpleClient le
             HttpRequest request = HttpRequest.newBuilder(URI.create(url(agent) + "/v1/health/service/streamed?stale"))
                     .header("Accept", "text/event-stream")
                     .build();
-            Inbox lines = new Inbox();
+            Inbox lines = new Inbox(PropagationRun.TIMEOUT);
             var _ = http.sendAsync(request, HttpResponse.BodyHandlers.ofLines())
                     .thenAcceptAsync(response -> response.body().forEach(lines), Thread::startVirtualThread);
             streams.add(change -> lines.await(mark(change)));
@@ -113,8 +108,16 @@ record ClientChanges(PropagationRun run, DefaultCluster cluster, SimpleClient le
                 .start();
         run.own((Closeable) () -> mirror.destroyForcibly().onExit().join());
         Path file = directory.resolve("current/file");
-        Step read = change -> PropagationRun.poll("the mirror's file", () -> MirrorDelay.hasValue(file, mark(change)));
+        Step read = change -> PropagationRun.poll("the mirror's file", () -> hasValue(file, mark(change)));
         run.measure("a mirror's file", Double.NaN, Pace.USUAL, change -> put("mirrored/file", change), List.of(read));
+    }
+
+    private static boolean hasValue(Path file, String value) throws IOException {
+        try {
+            return Files.readString(file).equals(value);
+        } catch (NoSuchFileException switchedMeanwhile) {
+            return false;
+        }
     }
 
     /** Deletes the token of a service's watchers, and waits until they are denied. */
@@ -132,7 +135,8 @@ record ClientChanges(PropagationRun run, DefaultCluster cluster, SimpleClient le
                 }
             }
             for (int agent : cluster.clients()) {
-                watchers.add(new BlockingWatcher(cluster.http(agent), "/v1/health/service/orders", secret));
+                watchers.add(new BlockingWatcher(
+                        cluster.http(agent), "/v1/health/service/orders", secret, PropagationRun.TIMEOUT));
             }
         };
         Step denied = _ -> {

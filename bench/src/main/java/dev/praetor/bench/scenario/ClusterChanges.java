@@ -3,6 +3,8 @@ package dev.praetor.bench.scenario;
 import static dev.praetor.bench.scenario.PropagationRun.address;
 import static dev.praetor.bench.scenario.PropagationRun.mark;
 
+import dev.praetor.bench.load.BlockingWatcher;
+import dev.praetor.bench.load.Inbox;
 import dev.praetor.bench.load.Requests;
 import dev.praetor.bench.load.SidecarFleet;
 import dev.praetor.bench.load.SimpleClient;
@@ -107,10 +109,10 @@ record ClusterChanges(PropagationRun run, DefaultCluster cluster, SimpleClient l
                 {"Kind": "connect-proxy", "Name": "caller-proxy", "Port": 20000, "Proxy": {"DestinationServiceName": "caller",
                  "LocalServicePort": 8080, "Upstreams": [{"DestinationName": "target", "LocalBindPort": 9000}]}}
                 """));
-            Inbox responses = new Inbox();
+            Inbox responses = new Inbox(PropagationRun.TIMEOUT);
             SidecarFleet sidecar = run.own(
                     new SidecarFleet(new InetSocketAddress(cluster.http(client).getAddress(), GRPC), responses));
-            sidecar.connect("client-" + client, "caller-proxy");
+            sidecar.connect("client-" + client, "caller-proxy", "", List.of());
             PropagationRun.poll("a sidecar's listeners", sidecar::isReady);
             watchers.add(change -> responses.await(expected.apply(change)));
         }
@@ -126,7 +128,7 @@ record ClusterChanges(PropagationRun run, DefaultCluster cluster, SimpleClient l
             holders.add(run.connect(cluster.http(client)));
             String created = cluster.call(client, Requests.put("/v1/session/create", ""));
             sessions.add(created.replaceAll("(?s).*\"([\\w-]{36})\".*", "$1"));
-            watchers.add(run.own(new BlockingWatcher(cluster.http(client), path, "")));
+            watchers.add(run.own(new BlockingWatcher(cluster.http(client), path, "", PropagationRun.TIMEOUT)));
         }
         Step acquire = change -> {
             byte[] request = Requests.put(path + "?acquire=" + sessions.get(change % 2), "");

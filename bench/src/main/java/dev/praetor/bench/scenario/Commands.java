@@ -1,7 +1,7 @@
 package dev.praetor.bench.scenario;
 
-import dev.praetor.bench.load.Https;
 import dev.praetor.bench.report.Measurement;
+import dev.praetor.bench.report.Outcome;
 import dev.praetor.bench.subject.AgentProcess;
 import dev.praetor.bench.subject.ProcessMetrics;
 import java.io.IOException;
@@ -23,15 +23,17 @@ public final class Commands {
      *
      * @return the results of each executable, in argument order
      */
-    public static List<List<Measurement>> measure(List<String> executables, boolean https)
+    public static List<Outcome> measure(List<String> executables, boolean https)
             throws IOException, InterruptedException {
         List<AgentProcess> agents = new ArrayList<>();
         try {
             for (String executable : executables) {
-                agents.add(AgentProcess.start(
-                        executable, false, https ? Https.Access.EVERYBODY : Https.Access.NONE, false));
+                agents.add(AgentProcess.start(executable, https ? AgentProcess.Mode.DEV_HTTPS : AgentProcess.Mode.DEV));
             }
-            return measureInterleaved(https ? "commands-https" : "commands", executables, agents, https ? 2 : 1);
+            return measureInterleaved(https ? "commands-https" : "commands", executables, agents, https ? 2 : 1)
+                    .stream()
+                    .map(results -> new Outcome(results, true))
+                    .toList();
         } finally {
             for (AgentProcess agent : agents) {
                 agent.close();
@@ -74,15 +76,7 @@ public final class Commands {
         line.addAll(List.of(command.split(" ", -1)));
         ProcessBuilder builder =
                 new ProcessBuilder(line).redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD);
-        builder.environment()
-                .put("CONSUL_HTTP_ADDR", "127.0.0.1:" + agent.address().getPort());
-        agent.https().ifPresent(https -> {
-            builder.environment()
-                    .put(
-                            "CONSUL_HTTP_ADDR",
-                            "https://127.0.0.1:" + https.address().getPort());
-            builder.environment().put("CONSUL_CACERT", https.files().caFile().toString());
-        });
+        builder.environment().putAll(agent.commandEnvironment());
         long started = System.nanoTime();
         int status = builder.start().waitFor();
         double millis = (System.nanoTime() - started) / 1e6;

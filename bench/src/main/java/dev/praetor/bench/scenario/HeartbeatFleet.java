@@ -3,6 +3,7 @@ package dev.praetor.bench.scenario;
 import com.sun.management.UnixOperatingSystemMXBean;
 import dev.praetor.bench.agents.SimulatedAgent;
 import dev.praetor.bench.agents.SimulatedFleet;
+import dev.praetor.bench.load.Pause;
 import dev.praetor.bench.load.Requests;
 import dev.praetor.bench.report.Measurement;
 import dev.praetor.bench.report.Outcome;
@@ -242,7 +243,7 @@ public final class HeartbeatFleet {
     private long term() throws IOException {
         long term = 0;
         for (int number : servers.running()) {
-            term = Math.max(term, SteadyLoad.raftStat(servers.call(number, Requests.get("/v1/agent/self")), "term"));
+            term = Math.max(term, Production.term(servers.call(number, Requests.get("/v1/agent/self"))));
         }
         return term;
     }
@@ -322,7 +323,7 @@ public final class HeartbeatFleet {
     }
 
     /** A failed request, as during an election, counts as false. */
-    private void await(String what, BoundedRun.Condition condition) throws IOException {
+    private void await(String what, PropagationRun.Condition condition) throws IOException {
         while (true) {
             String error = "";
             try {

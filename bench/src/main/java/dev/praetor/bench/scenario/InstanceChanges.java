@@ -2,6 +2,7 @@ package dev.praetor.bench.scenario;
 
 import dev.praetor.bench.load.DnsQueries;
 import dev.praetor.bench.load.Latencies;
+import dev.praetor.bench.load.Pause;
 import dev.praetor.bench.load.Requests;
 import dev.praetor.bench.load.SimpleClient;
 import dev.praetor.bench.load.WebInstance;

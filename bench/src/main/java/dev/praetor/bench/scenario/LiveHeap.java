@@ -1,11 +1,7 @@
 package dev.praetor.bench.scenario;
 
 import dev.praetor.bench.load.Requests;
-import dev.praetor.bench.load.SimpleClient;
-import java.io.IOException;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -16,14 +12,7 @@ final class LiveHeap {
     private static final List<Pattern> TOTALS =
             List.of(Pattern.compile("\n# HeapAlloc = (\\d+)"), Pattern.compile("\\Aheap profile: \\d+: (\\d+) "));
 
-    private static final Pattern CLASS_ROW = Pattern.compile("\\d+: (\\d+) \\[.*\\] @\n#\t(\\S+)");
-
     private LiveHeap() {}
-
-    /** Returns the size in bytes, or NaN if the agent does not report it. */
-    static double bytes(SimpleClient client) throws IOException {
-        return parse(client.call(request()).body());
-    }
 
     static byte[] request() {
         return Requests.get("/debug/pprof/heap?gc=1&debug=1");
@@ -37,24 +26,5 @@ final class LiveHeap {
             }
         }
         return Double.NaN;
-    }
-
-    /** Lists the classes whose objects grew most between two of Praetor's profiles, each with its growth in kB. */
-    static List<String> largestGrowth(String before, String after, int count) {
-        Map<String, Long> growth = new HashMap<>();
-        CLASS_ROW
-                .matcher(after)
-                .results()
-                .forEach(row -> growth.merge(row.group(2), Long.parseLong(row.group(1)), Long::sum));
-        CLASS_ROW
-                .matcher(before)
-                .results()
-                .forEach(row -> growth.merge(row.group(2), -Long.parseLong(row.group(1)), Long::sum));
-        return growth.entrySet().stream()
-                .filter(each -> each.getValue() >= 1000)
-                .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
-                .limit(count)
-                .map(each -> each.getKey() + " +" + each.getValue() / 1000 + " kB")
-                .toList();
     }
 }

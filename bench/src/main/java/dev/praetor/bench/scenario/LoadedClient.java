@@ -8,31 +8,22 @@ import dev.praetor.bench.subject.Servers;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** A client agent that gets its own copy of the production load. Closing it kills the agent. Not thread-safe. */
 final class LoadedClient implements Closeable {
 
     private static final int MAX_IN_FLIGHT = 64;
-    private static final Pattern PAUSE = Pattern.compile("Pause (\\w+).* ([\\d.]+)ms");
-
-    /** An entry of the JVM's GC log. */
-    record GcPause(boolean full, double millis) {}
 
     private final Servers cluster;
     private final ProductionData data;
     private final List<String> command;
-    private final Path gcLog;
     private final InetSocketAddress address;
     private final LoadBalancer requests;
     private final LoadBalancer watches;
@@ -42,13 +33,7 @@ final class LoadedClient implements Closeable {
     LoadedClient(Servers cluster, ProductionData data, List<String> program) throws IOException, InterruptedException {
         this.cluster = cluster;
         this.data = data;
-        // The agent's metrics have the pauses too, but reading them would add to its memory.
-        gcLog = Files.createTempFile("praetor-bench", ".gc");
-        command = new ArrayList<>(List.of(
-                "env",
-                "PRAETOR_JAVA_OPTIONS=-Xlog:gc:file=" + gcLog + "::filecount=0 "
-                        + System.getenv().getOrDefault("PRAETOR_JAVA_OPTIONS", "")));
-        command.addAll(program);
+        command = program;
         address = cluster.addClient(command);
         requests = new LoadBalancer(List.of(address));
         watches = new LoadBalancer(List.of(address));
@@ -77,11 +62,11 @@ final class LoadedClient implements Closeable {
     }
 
     /** @param seed selects the requests, so that one agent's writes do not repeat another's */
-    OpenLoop startLoad(int rate, Duration warmUp, int seed) {
+    OpenLoop startLoad(int rate, int seed) {
         return new OpenLoop(
                 rate,
                 MAX_IN_FLIGHT,
-                warmUp,
+                Duration.ZERO,
                 number -> Production.SMALL.send(data, requests, 0, ((long) seed << 32) + number));
     }
 
@@ -91,7 +76,7 @@ final class LoadedClient implements Closeable {
         cluster.stopForRestart(address);
         long exited = System.nanoTime();
         cluster.startAgain(address, command);
-        requests.enable(address);
+        requests.reconnect(address);
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
             IntStream.range(0, Production.WATCHERS)
                     .forEach(watcher -> threads.execute(() -> requests.call(data.blockingQuery(watcher, 1))));
@@ -103,14 +88,6 @@ final class LoadedClient implements Closeable {
         return cluster.process(List.of(address));
     }
 
-    /** Returns the pauses since the agent started. The list is empty unless it runs on a JVM. */
-    List<GcPause> pauses() throws IOException {
-        return PAUSE.matcher(Files.readString(gcLog))
-                .results()
-                .map(pause -> new GcPause(pause.group(1).equals("Full"), Double.parseDouble(pause.group(2))))
-                .toList();
-    }
-
     long failures() {
         return requests.failures() + watches.failures();
     }
@@ -120,6 +97,5 @@ final class LoadedClient implements Closeable {
         requests.close();
         watches.close();
         cluster.kill(address);
-        Files.delete(gcLog);
     }
 }

@@ -1,14 +1,12 @@
 package dev.praetor.bench.scenario;
 
+import dev.praetor.bench.load.Pause;
 import dev.praetor.bench.load.Requests;
 import dev.praetor.bench.load.SimpleClient;
 import java.io.IOException;
-import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -16,7 +14,7 @@ import java.util.concurrent.atomic.DoubleAccumulator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads each ten-second interval of the servers' metrics, for GC pauses and installed snapshots. Thread-safe. */
+/** Reads each ten-second interval of the servers' metrics, for the GC pauses. Thread-safe. */
 final class MetricsPoller implements AutoCloseable {
 
     /** Consul sets these gauges to NaN when it starts or loses leadership, and then cannot encode the interval. */
@@ -33,7 +31,6 @@ final class MetricsPoller implements AutoCloseable {
 
     private final ScheduledExecutorService threads;
     private final DoubleAccumulator longestPauseNanos = new DoubleAccumulator(Math::max, -1);
-    private final Set<InetSocketAddress> installedSnapshot = ConcurrentHashMap.newKeySet();
 
     @SuppressWarnings("FutureReturnValueIgnored") // The tasks run until the executor is closed.
     MetricsPoller(List<InetSocketAddress> servers) {
@@ -57,19 +54,9 @@ final class MetricsPoller implements AutoCloseable {
             if (pause.find()) {
                 longestPauseNanos.accumulate(Double.parseDouble(pause.group(1)));
             }
-            if (metrics.contains("raft.rpc.installSnapshot\"")) {
-                installedSnapshot.add(server);
-            }
-        } catch (ConnectException stopped) {
-            installedSnapshot.remove(server);
         } catch (IOException failure) {
             System.err.println("missed ten seconds of metrics from " + server + ": " + failure.getMessage());
         }
-    }
-
-    /** Returns whether a server has installed a snapshot from the leader since it was last seen stopped. */
-    boolean hasInstalledSnapshot(InetSocketAddress server) {
-        return installedSnapshot.contains(server);
     }
 
     /** Stops after the current interval, and returns the longest GC pause in milliseconds, or NaN if there was none. */

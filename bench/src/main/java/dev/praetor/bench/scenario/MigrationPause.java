@@ -1,8 +1,11 @@
 package dev.praetor.bench.scenario;
 
+import dev.praetor.bench.load.Bulk;
+import dev.praetor.bench.load.Pause;
 import dev.praetor.bench.load.Requests;
 import dev.praetor.bench.load.SimpleClient;
 import dev.praetor.bench.report.Measurement;
+import dev.praetor.bench.report.Outcome;
 import dev.praetor.bench.subject.Servers;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -64,13 +67,12 @@ public record MigrationPause(int megabytes) {
      *
      * @throws IOException if a migration fails or loses a write
      */
-    public List<Measurement> measure(String praetor, String consul, int count)
-            throws IOException, InterruptedException {
+    public Outcome measure(String praetor, String consul, int count) throws IOException, InterruptedException {
         // The default timing, because the servers share this machine's cores while they load the state.
         List<String> hcl = List.of("performance { raft_multiplier = 5 }");
-        try (Servers old = Servers.start(consul, new Servers.Settings(count, 1, true, true, hcl, null))) {
+        try (Servers old = Servers.start(consul, new Servers.Settings(count, 1, true, true, hcl))) {
             ProductionData data = new ProductionData(Math.ceilDiv(megabytes * 1_000_000, BYTES_PER_NODE));
-            Bulk.send(old, data.transactions(), data::transaction);
+            Bulk.send(old.address(), data.transactions(), data::transaction);
             List<Measurement> results = new ArrayList<>();
             results.add(new Measurement(name() + ": uncompressed snapshot", "MB", snapshotBytes(old.address()) / 1e6));
             try (Servers standbys = old.startStandbys(praetor, heapMegabytes())) {
@@ -83,7 +85,7 @@ public record MigrationPause(int megabytes) {
                             migrate("back", standbys.address(), old.clients().getFirst()));
                 }
             }
-            return results;
+            return new Outcome(results, true);
         }
     }
 

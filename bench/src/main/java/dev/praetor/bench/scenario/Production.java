@@ -23,6 +23,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.random.RandomGenerator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
@@ -32,19 +34,11 @@ import java.util.stream.IntStream;
 public enum Production {
     SMALL("production/small", 500, 0.8),
     LARGE("production/large", 5000, 0.5),
-    /** SRV queries replace the health queries. */
-    DNS("production-dns", 500, 0.8),
     /**
      * Requests go through three client agents, and half of the health queries are SRV queries. The default rate is
      * lower, because six agents would otherwise saturate a small machine, and latency would measure only its queue.
      */
-    CLIENTS("production-clients", 500, 0.8),
-    /** The large data set without any replica check. Praetor only. */
-    UNCHECKED("production-replicas/off", 5000, Double.NaN),
-    /** The same with replica checks throughout the measurement. Aborts unless all servers agree. */
-    CHECKED("production-replicas/on", 5000, Double.NaN),
-    /** Includes {@link Maintenance}, and fails on any election or failed request. */
-    ENDURANCE("production-endurance", 5000, Double.NaN);
+    CLIENTS("production-clients", 500, 0.8);
 
     static final int WATCHERS = 200;
 
@@ -55,12 +49,12 @@ public enum Production {
     private static final int CLIENT_AGENTS = 3;
     private static final int DEFAULT_RATE = 600;
     private static final int DEFAULT_CLIENTS_RATE = 200;
-    private static final int WRITE_PERCENT = 25;
     private static final int DISCOVERY_PERCENT = 30;
     private static final int MAX_IN_FLIGHT = 256;
     private static final int FILL_CLIENTS = 8;
     private static final int MAX_FILL_FAILURES = 100;
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final Pattern TERM = Pattern.compile("\"term\": ?\"(\\d+)\"");
 
     private final String label;
     private final int nodes;
@@ -69,13 +63,10 @@ public enum Production {
     /**
      * The length and size of a run.
      *
-     * @param endurance the minimum duration of the endurance load, which has no warm-up
      * @param scale the factor for the amount of data
      * @param rate requests per second, or empty for the scenario's default
-     * @param runs the number of runs on each subject
      */
-    public record Settings(
-            Duration warmUp, Duration time, Duration endurance, double scale, OptionalInt rate, int runs) {}
+    public record Settings(Duration warmUp, Duration time, double scale, OptionalInt rate) {}
 
     Production(String label, int nodes, double memoryBudget) {
         this.label = label;
@@ -92,7 +83,7 @@ public enum Production {
     public Outcome measure(String executable, Settings settings) throws InterruptedException {
         ProductionData data = new ProductionData(Math.max(3, (int) (nodes * settings.scale())));
         List<Measurement> results = new ArrayList<>();
-        try (Servers cluster = Servers.start(executable, clusterSettings(settings));
+        try (Servers cluster = Servers.start(executable, clusterSettings());
                 MetricsPoller metrics = new MetricsPoller(this == CLIENTS ? List.of() : cluster.servers());
                 LoadBalancer filler = new LoadBalancer(cluster.servers());
                 LoadBalancer balancer = new LoadBalancer(this == CLIENTS ? cluster.clients() : cluster.servers())) {
@@ -101,7 +92,7 @@ public enum Production {
             results.add(result("fill", "s", fill(data, filler), this == LARGE ? 0.5 : Double.NaN));
             System.err.println("  filled, with " + (term(cluster) - firstTerm) + " elections");
             startWatches(data, balancer);
-            results.addAll(applyLoad(data, settings, cluster, balancer, metrics));
+            results.addAll(applyLoad(data, settings, cluster, balancer));
             results.add(result(
                     "resident memory per server", "MB", megabytesEach(cluster, cluster.servers()), memoryBudget));
             if (this == CLIENTS) {
@@ -113,7 +104,7 @@ public enum Production {
             long failures = filler.failures() + balancer.failures();
             results.add(result("elections", "", (double) elections, Double.NaN));
             results.add(result("failed requests", "", (double) failures, Double.NaN));
-            return new Outcome(results, this != ENDURANCE || (elections == 0 && failures == 0));
+            return new Outcome(results, true);
         } catch (IOException failure) {
             System.err.println(label + " aborted: " + failure);
             return new Outcome(results, false);
@@ -124,15 +115,9 @@ public enum Production {
         return settings.rate().orElse(this == CLIENTS ? DEFAULT_CLIENTS_RATE : DEFAULT_RATE);
     }
 
-    private Servers.Settings clusterSettings(Settings settings) {
-        List<String> hcl = new ArrayList<>(List.of(CONNECTION_LIMIT, MetricsPoller.CONFIGURATION));
-        if (this == ENDURANCE) {
-            hcl.addAll(Maintenance.configuration(settings.endurance(), rate(settings) * WRITE_PERCENT / 100));
-        }
-        if (this == CHECKED || this == UNCHECKED) {
-            hcl.add("replica_check_interval = \"0s\"");
-        }
-        return new Servers.Settings(SERVERS, this == CLIENTS ? CLIENT_AGENTS : 0, true, true, hcl, null);
+    private Servers.Settings clusterSettings() {
+        List<String> hcl = List.of(CONNECTION_LIMIT, MetricsPoller.CONFIGURATION);
+        return new Servers.Settings(SERVERS, this == CLIENTS ? CLIENT_AGENTS : 0, true, true, hcl);
     }
 
     /** Writes the data, retrying failed transactions, and returns the time in seconds. */
@@ -171,31 +156,19 @@ public enum Production {
         }
     }
 
-    private List<Measurement> applyLoad(
-            ProductionData data, Settings settings, Servers cluster, LoadBalancer balancer, MetricsPoller metrics)
+    private List<Measurement> applyLoad(ProductionData data, Settings settings, Servers cluster, LoadBalancer balancer)
             throws IOException, InterruptedException {
         List<Measurement> results = new ArrayList<>();
-        Duration warmUp = this == ENDURANCE ? Duration.ZERO : settings.warmUp();
+        Duration warmUp = settings.warmUp();
         int inFlight = Math.min(MAX_IN_FLIGHT, rate(settings));
         int dnsPort = cluster.dnsAddress().getPort();
         try (OpenLoop load =
                 new OpenLoop(rate(settings), inFlight, warmUp, number -> send(data, balancer, dnsPort, number))) {
-            Latencies latencies;
-            if (this == ENDURANCE) {
-                load.sleepUntil(settings.endurance().dividedBy(10));
-                results.addAll(new Maintenance(cluster, balancer, metrics).run(label));
-                load.sleepUntil(settings.endurance());
-                latencies = load.finish();
-            } else {
-                load.sleepUntil(warmUp);
-                CpuSample before = CpuSample.of(cluster);
-                if (this == CHECKED) {
-                    results.add(result("replica check", "s", compareReplicas(cluster, settings.time()), Double.NaN));
-                }
-                load.sleepUntil(warmUp.plus(settings.time()));
-                latencies = load.finish();
-                results.addAll(cpu(before, CpuSample.of(cluster), latencies.count()));
-            }
+            load.sleepUntil(warmUp);
+            CpuSample before = CpuSample.of(cluster);
+            load.sleepUntil(warmUp.plus(settings.time()));
+            Latencies latencies = load.finish();
+            results.addAll(cpu(before, CpuSample.of(cluster), latencies.count()));
             results.add(result("p50", "ms", latencies.percentileNanos(0.5) / 1e6, Double.NaN));
             results.add(result("p99", "ms", latencies.percentileNanos(0.99) / 1e6, this == CLIENTS ? 0.7 : 0.5));
             results.add(result("p99.9", "ms", latencies.percentileNanos(0.999) / 1e6, this == CLIENTS ? 1 : 0.5));
@@ -203,29 +176,12 @@ public enum Production {
         return results;
     }
 
-    /** Repeats the replica check for at least the given time, and returns its mean duration in seconds. */
-    private static double compareReplicas(Servers cluster, Duration time) throws IOException {
-        long started = System.nanoTime();
-        int checks = 0;
-        try (SimpleClient client = new SimpleClient(cluster.address(), Duration.ofMinutes(11))) {
-            do {
-                String report = client.mustCall(Requests.put("/v1/praetor/replicas", ""))
-                        .body();
-                if (!report.contains("\"Status\":\"equal\"")) {
-                    throw new IOException("the replica check returned " + report);
-                }
-                checks++;
-            } while (System.nanoTime() - started < time.toNanos());
-        }
-        return (System.nanoTime() - started) / 1e9 / checks;
-    }
-
     /** Sends a request that depends only on its number, so that every subject gets the same sequence. */
     void send(ProductionData data, LoadBalancer balancer, int dnsPort, long number) {
         RandomGenerator random = new SplittableRandom(number);
         if (random.nextInt(100) >= DISCOVERY_PERCENT) {
             balancer.call(data.readOrWrite(random));
-        } else if (this == DNS || (this == CLIENTS && random.nextBoolean())) {
+        } else if (this == CLIENTS && random.nextBoolean()) {
             balancer.resolve(dnsPort, data.dnsQuery(random));
         } else {
             balancer.call(data.healthQuery(random));
@@ -272,9 +228,22 @@ public enum Production {
     private static long term(Servers cluster) throws IOException {
         long term = 0;
         for (InetSocketAddress server : cluster.servers()) {
-            term = Math.max(term, SteadyLoad.term(server));
+            try (SimpleClient client = new SimpleClient(server, Duration.ofMinutes(1))) {
+                term = Math.max(
+                        term,
+                        term(client.mustCall(Requests.get("/v1/agent/self")).body()));
+            }
         }
         return term;
+    }
+
+    /** Returns the Raft term in a server's response to {@code agent/self}. */
+    static long term(String self) throws IOException {
+        Matcher term = TERM.matcher(self);
+        if (!term.find()) {
+            throw new IOException("no Raft term in agent/self");
+        }
+        return Long.parseLong(term.group(1));
     }
 
     private Measurement result(String name, String unit, double value, double budget) {

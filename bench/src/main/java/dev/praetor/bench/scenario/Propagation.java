@@ -7,8 +7,6 @@ import java.io.IOException;
 public enum Propagation {
     CHANGES("propagation/changes", ClusterChanges::measure),
     INSTANCES("propagation/instances", InstanceChanges::measure),
-    WATCHERS("propagation-cpu/watchers", PropagationCpu::ofWatchers),
-    IDLE("propagation-cpu/idle", PropagationCpu::ofIdleAgent),
     CLIENTS("propagation-more/clients", ClientChanges::measure),
     DATACENTERS("propagation-more/datacenters", RemoteChanges::measure);
 

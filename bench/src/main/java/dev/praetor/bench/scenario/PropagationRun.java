@@ -1,6 +1,8 @@
 package dev.praetor.bench.scenario;
 
+import dev.praetor.bench.load.BlockingWatcher;
 import dev.praetor.bench.load.Latencies;
+import dev.praetor.bench.load.Pause;
 import dev.praetor.bench.load.SimpleClient;
 import dev.praetor.bench.report.Measurement;
 import dev.praetor.bench.subject.DefaultCluster;
@@ -164,7 +166,7 @@ final class PropagationRun implements Closeable {
 
     /** Starts a loop of blocking queries, and returns the step that waits for a change's {@link #mark}. */
     Step watch(InetSocketAddress agent, String path) throws IOException {
-        BlockingWatcher watcher = own(new BlockingWatcher(agent, path, ""));
+        BlockingWatcher watcher = own(new BlockingWatcher(agent, path, "", TIMEOUT));
         return change -> watcher.await(result -> result.body().contains(mark(change)));
     }
 

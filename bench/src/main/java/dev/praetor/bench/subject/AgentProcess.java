@@ -1,28 +1,26 @@
 package dev.praetor.bench.subject;
 
-import dev.praetor.bench.load.Https;
 import dev.praetor.bench.load.HttpsFiles;
 import dev.praetor.bench.load.Requests;
 import dev.praetor.bench.load.SimpleClient;
+import java.io.BufferedReader;
+import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
-/**
- * An agent process on free loopback ports, either in memory ({@code -dev}) or durable. Closing it stops the process and
- * deletes its files, along with those of any second agent. Not thread-safe.
- */
-public final class AgentProcess implements Target {
+/** A single server on free loopback ports. Closing it stops the process and deletes its files. Not thread-safe. */
+public final class AgentProcess implements Closeable {
 
     private static final long START_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);
     private static final int LOG_TAIL_CHARS = 2000;
@@ -33,190 +31,105 @@ public final class AgentProcess implements Target {
          "tokens": {"initial_management": "%1$s", "default": "%1$s", "replication": "%1$s"}}\
         """.formatted("b5a1f0de-0000-4000-8000-000000000000");
 
-    /** Without a limit on signing, and without keepalive pings, which a busy load generator responds to too late. */
-    private static final String MESH_CONFIG = """
-        "connect": {"enabled": true, "ca_config": {"csr_max_per_second": 0}},
-        "performance": {"raft_multiplier": 1, "grpc_keepalive_interval": "1h", "grpc_keepalive_timeout": "1h"}\
-        """;
-
-    private final Settings settings;
+    private final String executable;
+    private final Mode mode;
+    private final Path directory = Files.createTempDirectory("praetor-bench");
+    private final List<Integer> ports = freePorts(Port.values().length);
     private final Process process;
-    private final Path directory;
-    private final InetSocketAddress address;
-    private final InetSocketAddress dnsAddress;
-    private final InetSocketAddress serverAddress;
-    private final int wanPort;
-    private final int grpcPort;
     private final StartTimes times;
-    private final @Nullable Https https;
-    private @Nullable AgentProcess secondary;
 
-    /** The settings that an agent shares with its secondary datacenter or peer. See {@link #start}. */
-    private record Settings(
-            String executable,
-            boolean durable,
-            boolean aclsEnabled,
-            boolean mesh,
-            boolean audit,
-            boolean history,
-            boolean peering) {
+    public enum Mode {
+        /** In memory. */
+        DEV,
+        /** In memory, with an HTTPS port. */
+        DEV_HTTPS,
+        /** Durable, with ACLs. */
+        ACLS,
+        /** Durable, with the service mesh and a gRPC TLS port, whose certificate the mesh CA issues. */
+        PEERING
+    }
 
-        Settings(String executable, boolean durable, boolean aclsEnabled, boolean mesh, boolean audit) {
-            this(executable, durable, aclsEnabled, mesh, audit, true, false);
-        }
+    private enum Port {
+        HTTP,
+        SERVER,
+        SERF_LAN,
+        SERF_WAN,
+        DNS,
+        HTTPS,
+        GRPC,
+        GRPC_TLS
     }
 
     /** The nanoseconds from process start until the HTTP port accepts connections, and until there is a leader. */
     public record StartTimes(long portNanos, long leaderNanos) {}
 
-    private AgentProcess(
-            Settings settings,
-            Process process,
-            Path directory,
-            InetSocketAddress address,
-            InetSocketAddress dnsAddress,
-            InetSocketAddress serverAddress,
-            int wanPort,
-            int grpcPort,
-            StartTimes times,
-            @Nullable Https https) {
-        this.settings = settings;
-        this.process = process;
-        this.directory = directory;
-        this.address = address;
-        this.dnsAddress = dnsAddress;
-        this.serverAddress = serverAddress;
-        this.wanPort = wanPort;
-        this.grpcPort = grpcPort;
-        this.times = times;
-        this.https = https;
-    }
-
-    /** Starts an agent without HTTPS or ACLs. */
-    public static AgentProcess start(String executable, boolean durable) throws IOException, InterruptedException {
-        return start(executable, durable, Https.Access.NONE, false);
-    }
-
     /**
      * Starts the executable and returns once it has a leader.
      *
-     * @param durable whether to run a single bootstrapped server with a data directory instead of in memory
-     * @param access the HTTPS setup
-     * @param aclsEnabled whether ACLs are enabled
      * @throws IOException if the agent exits or has no leader within a minute; the message includes the end of its log
      */
-    public static AgentProcess start(String executable, boolean durable, Https.Access access, boolean aclsEnabled)
-            throws IOException, InterruptedException {
-        return start(new Settings(executable, durable, aclsEnabled, false, false), access, 0);
+    public static AgentProcess start(String executable, Mode mode) throws IOException, InterruptedException {
+        return new AgentProcess(executable, mode, 0);
     }
 
-    /** Starts an agent with ACLs and an audit log. */
-    public static AgentProcess startWithAudit(String executable, boolean durable)
-            throws IOException, InterruptedException {
-        return start(new Settings(executable, durable, true, false, true), Https.Access.NONE, 0);
+    /** Starts a server of the secondary datacenter {@code dc2}, which joins this one over the WAN. */
+    public AgentProcess startSecondary() throws IOException, InterruptedException {
+        return new AgentProcess(executable, mode, port(Port.SERF_WAN));
     }
 
-    /** Starts an agent that keeps no history. One that rejects the setting, such as Consul, has none to turn off. */
-    public static AgentProcess startWithoutHistory(String executable, boolean durable)
-            throws IOException, InterruptedException {
-        try {
-            return start(new Settings(executable, durable, false, false, false, false, false), Https.Access.NONE, 0);
-        } catch (IOException failure) {
-            if (!String.valueOf(failure.getMessage()).contains("invalid config key history")) {
-                throw failure;
-            }
-            return start(executable, durable);
-        }
-    }
-
-    /** Starts an agent with the service mesh and a gRPC port, without HTTPS or ACLs. */
-    public static AgentProcess startWithMesh(String executable, boolean durable)
-            throws IOException, InterruptedException {
-        return start(new Settings(executable, durable, false, true, false), Https.Access.NONE, 0);
-    }
-
-    /** Starts an agent with the service mesh and a gRPC TLS port, whose certificate the mesh CA issues. */
-    public static AgentProcess startWithPeering(String executable, boolean durable)
-            throws IOException, InterruptedException {
-        return start(new Settings(executable, durable, false, true, false, true, true), Https.Access.NONE, 0);
-    }
-
-    /**
-     * @param primaryWanPort the WAN gossip port of the primary datacenter's server, or 0 to start the primary itself
-     */
-    private static AgentProcess start(Settings settings, Https.Access access, int primaryWanPort)
-            throws IOException, InterruptedException {
-        String executable = settings.executable();
-        Path directory = Files.createTempDirectory("praetor-bench");
-        List<Integer> ports = freePorts(8);
-        InetAddress local = InetAddress.getLoopbackAddress();
-        Https https = access == Https.Access.NONE
-                ? null
-                : new Https(new InetSocketAddress(local, ports.get(5)), HttpsFiles.create(executable, directory));
-        String tlsConfig = https == null
-                ? "\"tls\": {}"
-                : https.files().configuration(access == Https.Access.CLIENTS_WITH_CERTIFICATES);
-        String datacenter = primaryWanPort == 0 ? "\"datacenter\": \"dc1\"" : """
-            "datacenter": "dc2", "primary_datacenter": "dc1", "retry_join_wan": ["127.0.0.1:%d"]\
-            """.formatted(primaryWanPort);
-        Path configuration = directory.resolve("agent.json");
-        Files.writeString(configuration, """
-            {"node_name": "bench", "bind_addr": "127.0.0.1", "client_addr": "127.0.0.1", "log_level": "warn",
-             "disable_update_check": true, "enable_debug": true, %s,
-             "ports": {"http": %d, "server": %d, "serf_lan": %d, "serf_wan": %d,
-                       "dns": %d, "https": %d, "grpc": %d, "grpc_tls": %d},
-             "acl": %s, %s, %s}
-            """.formatted(
-                        settings.mesh() ? MESH_CONFIG : "\"performance\": {\"raft_multiplier\": 1}",
-                        ports.get(0),
-                        ports.get(1),
-                        ports.get(2),
-                        ports.get(3),
-                        ports.get(4),
-                        https == null ? -1 : ports.get(5),
-                        settings.mesh() ? ports.get(6) : -1,
-                        settings.peering() ? ports.get(7) : -1,
-                        settings.aclsEnabled() ? ACL_CONFIG : "{}",
-                        tlsConfig,
-                        datacenter));
-        List<String> command = new ArrayList<>(List.of(executable, "agent", "-config-file", configuration.toString()));
-        if (!settings.history()) {
-            command.addAll(List.of("-hcl", "history { enabled = false }"));
-        }
-        if (settings.audit()) {
-            command.addAll(List.of("-hcl", """
-                audit { enabled = true, sink "file" { path = "%s", rotate_bytes = 67108864, rotate_max_files = 2 } }
-                """.formatted(directory.resolve("audit.json"))));
-        }
+    /** @param primaryWanPort the WAN gossip port of the primary datacenter's server, or 0 to start the primary itself */
+    private AgentProcess(String executable, Mode mode, int primaryWanPort) throws IOException, InterruptedException {
+        this.executable = executable;
+        this.mode = mode;
+        Path file = Files.writeString(directory.resolve("agent.json"), configuration(primaryWanPort));
+        List<String> command = new ArrayList<>(List.of(executable, "agent", "-config-file", file.toString()));
+        boolean durable = mode == Mode.ACLS || mode == Mode.PEERING;
         String data = directory.resolve("data").toString();
-        command.addAll(settings.durable() ? List.of("-server", "-bootstrap", "-data-dir", data) : List.of("-dev"));
+        command.addAll(durable ? List.of("-server", "-bootstrap", "-data-dir", data) : List.of("-dev"));
         long started = System.nanoTime();
-        Process process = new ProcessBuilder(command)
+        process = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve("log").toFile())
                 .start();
-        InetSocketAddress address = new InetSocketAddress(local, ports.get(0));
-        InetSocketAddress dnsAddress = new InetSocketAddress(local, ports.get(4));
         try {
-            StartTimes times = awaitLeader(process, address, started, settings.aclsEnabled() && primaryWanPort == 0);
-            return new AgentProcess(
-                    settings,
-                    process,
-                    directory,
-                    address,
-                    dnsAddress,
-                    new InetSocketAddress(local, ports.get(1)),
-                    ports.get(3),
-                    ports.get(6),
-                    times,
-                    https);
+            times = awaitLeader(process, address(), started, mode == Mode.ACLS && primaryWanPort == 0);
         } catch (IOException failure) {
-            process.destroyForcibly().waitFor();
-            String log = Files.readString(directory.resolve("log"));
-            deleteRecursively(directory);
-            throw new IOException(
-                    failure.getMessage() + "\n" + log.substring(Math.max(0, log.length() - LOG_TAIL_CHARS)), failure);
+            String log = logTail(directory.resolve("log"));
+            close();
+            throw new IOException(failure.getMessage() + "\n" + log, failure);
         }
+    }
+
+    private String configuration(int primaryWanPort) throws IOException, InterruptedException {
+        String datacenter = primaryWanPort == 0 ? "\"datacenter\": \"dc1\"" : """
+            "datacenter": "dc2", "primary_datacenter": "dc1", "retry_join_wan": ["127.0.0.1:%d"]\
+            """.formatted(primaryWanPort);
+        return """
+            {"node_name": "bench", "bind_addr": "127.0.0.1", "client_addr": "127.0.0.1", "log_level": "warn",
+             "disable_update_check": true, "enable_debug": true, "performance": {"raft_multiplier": 1},
+             "ports": {"http": %d, "server": %d, "serf_lan": %d, "serf_wan": %d,
+                       "dns": %d, "https": %d, "grpc": %d, "grpc_tls": %d},
+             "connect": %s, "acl": %s, %s, %s}
+            """.formatted(
+                        port(Port.HTTP),
+                        port(Port.SERVER),
+                        port(Port.SERF_LAN),
+                        port(Port.SERF_WAN),
+                        port(Port.DNS),
+                        mode == Mode.DEV_HTTPS ? port(Port.HTTPS) : -1,
+                        mode == Mode.PEERING ? port(Port.GRPC) : -1,
+                        mode == Mode.PEERING ? port(Port.GRPC_TLS) : -1,
+                        mode == Mode.PEERING ? "{\"enabled\": true}" : "{}",
+                        mode == Mode.ACLS ? ACL_CONFIG : "{}",
+                        mode == Mode.DEV_HTTPS
+                                ? HttpsFiles.create(executable, directory).configuration()
+                                : "\"tls\": {}",
+                        datacenter);
+    }
+
+    @SuppressWarnings("EnumOrdinal") // The list has one port for each constant.
+    private int port(Port port) {
+        return ports.get(port.ordinal());
     }
 
     public StartTimes times() {
@@ -224,7 +137,7 @@ public final class AgentProcess implements Target {
     }
 
     /** Waits until an agent reports a leader. Fails if the process exits or a minute passes. */
-    static StartTimes awaitLeader(Process process, InetSocketAddress address, long started, boolean aclsEnabled)
+    private static StartTimes awaitLeader(Process process, InetSocketAddress address, long started, boolean aclsEnabled)
             throws IOException, InterruptedException {
         long portNanos = 0;
         while (System.nanoTime() - started < START_TIMEOUT_NANOS) {
@@ -253,7 +166,7 @@ public final class AgentProcess implements Target {
     }
 
     /** Returns loopback ports that were free a moment ago. */
-    static List<Integer> freePorts(int count) throws IOException {
+    private static List<Integer> freePorts(int count) throws IOException {
         List<ServerSocket> sockets = new ArrayList<>();
         try {
             for (int opened = 0; opened < count; opened++) {
@@ -267,70 +180,47 @@ public final class AgentProcess implements Target {
         }
     }
 
-    @Override
+    /** Returns the address of the HTTP API. */
     public InetSocketAddress address() {
-        return address;
+        return new InetSocketAddress(InetAddress.getLoopbackAddress(), port(Port.HTTP));
     }
 
-    @Override
-    public InetSocketAddress dnsAddress() {
-        return dnsAddress;
+    /** Returns the environment variables with which a command reaches this agent, over HTTPS if it has that port. */
+    public Map<String, String> commandEnvironment() {
+        return mode == Mode.DEV_HTTPS
+                ? Map.of(
+                        "CONSUL_HTTP_ADDR",
+                        "https://127.0.0.1:" + port(Port.HTTPS),
+                        "CONSUL_CACERT",
+                        new HttpsFiles(directory).caFile().toString())
+                : Map.of("CONSUL_HTTP_ADDR", "127.0.0.1:" + port(Port.HTTP));
     }
 
-    @Override
-    public Optional<InetSocketAddress> serverAddress() {
-        return Optional.of(serverAddress);
-    }
-
-    @Override
-    public Optional<InetSocketAddress> grpcAddress() {
-        return settings.mesh() ? Optional.of(new InetSocketAddress(address.getAddress(), grpcPort)) : Optional.empty();
-    }
-
-    @Override
-    public Optional<Https> https() {
-        return Optional.ofNullable(https);
-    }
-
-    @Override
-    public Optional<Target> joinedDatacenter() throws IOException {
-        return secondAgent(wanPort);
-    }
-
-    @Override
-    public Optional<Target> otherCluster() throws IOException {
-        return secondAgent(0);
-    }
-
-    private Optional<Target> secondAgent(int primaryWanPort) throws IOException {
-        if (secondary == null) {
-            try {
-                secondary = start(settings, Https.Access.NONE, primaryWanPort);
-            } catch (InterruptedException interrupted) {
-                Thread.currentThread().interrupt();
-                throw new IOException("interrupted", interrupted);
-            }
-        }
-        return Optional.of(secondary);
-    }
-
-    @Override
-    public Optional<ProcessMetrics> process() {
-        return Optional.of(new ProcessMetrics(
-                secondary == null ? List.of(process.pid()) : List.of(process.pid(), secondary.process.pid())));
+    public ProcessMetrics process() {
+        return new ProcessMetrics(List.of(process.pid()));
     }
 
     @Override
     public void close() throws IOException {
-        if (secondary != null) {
-            secondary.close();
-        }
         kill(process);
         deleteRecursively(directory);
     }
 
+    public static boolean isPraetor(String executable) throws IOException {
+        try (BufferedReader output =
+                new ProcessBuilder(executable, "version").start().inputReader()) {
+            return output.readAllAsString().contains("Praetor");
+        }
+    }
+
+    /** Returns the end of an agent's log. */
+    public static String logTail(Path file) throws IOException {
+        String log = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+        return log.substring(Math.max(0, log.length() - LOG_TAIL_CHARS));
+    }
+
     /** Kills a process and waits for it to exit. */
-    static void kill(Process process) {
+    public static void kill(Process process) {
         process.destroyForcibly();
         try {
             process.waitFor();

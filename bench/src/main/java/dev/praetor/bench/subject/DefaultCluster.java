@@ -5,14 +5,12 @@ import dev.praetor.bench.load.SimpleClient;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntFunction;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -31,7 +29,6 @@ public final class DefaultCluster implements Closeable {
     private static final int RPC = 8300;
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(20);
     private static final Duration READY_TIMEOUT = Duration.ofMinutes(3);
-    private static final int LOG_TAIL_CHARS = 1500;
     private static final Pattern JOIN_TOKEN = Pattern.compile("ptj1_[\\w-]+");
     private static final Pattern TOLERATES_FAILURE = Pattern.compile("\"FailureTolerance\": ?1");
     private static final Pattern NODE_ID = Pattern.compile("\"NodeID\": ?\"([\\w-]+)\"");
@@ -45,7 +42,6 @@ public final class DefaultCluster implements Closeable {
 
     private final List<Process> processes = new ArrayList<>();
     private volatile String token = "";
-    private IntFunction<String> javaOptions = _ -> "";
 
     private interface Check {
         boolean holds() throws IOException;
@@ -57,11 +53,6 @@ public final class DefaultCluster implements Closeable {
         this.hcl = hcl;
         size = SERVERS + clients;
         addresses = Servers.freeAddresses(2 * size, RPC);
-    }
-
-    /** Sets the JVM options, by agent number, that later processes get after those in {@code PRAETOR_JAVA_OPTIONS}. */
-    public void setJavaOptions(IntFunction<String> options) {
-        javaOptions = options;
     }
 
     /**
@@ -126,9 +117,8 @@ public final class DefaultCluster implements Closeable {
         List<String> line = new ArrayList<>(command);
         line.addAll(1, List.of("-config-dir", configuration(number).toString()));
         line.addFirst(executable);
-        ProcessBuilder builder = new ProcessBuilder(line);
-        builder.environment().merge("PRAETOR_JAVA_OPTIONS", javaOptions.apply(number), (own, more) -> own + " " + more);
-        return builder.redirectErrorStream(true)
+        return new ProcessBuilder(line)
+                .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log(number).toFile()))
                 .start();
     }
@@ -174,8 +164,7 @@ public final class DefaultCluster implements Closeable {
     }
 
     public String logTail(int number) throws IOException {
-        String log = new String(Files.readAllBytes(log(number)), StandardCharsets.UTF_8);
-        return log.substring(Math.max(0, log.length() - LOG_TAIL_CHARS));
+        return AgentProcess.logTail(log(number));
     }
 
     public boolean hasAcls() {

@@ -1,13 +1,9 @@
 package dev.praetor.bench.subject;
 
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * Reads CPU time (user plus kernel) and resident memory from Linux's {@code /proc}.
@@ -48,28 +44,6 @@ public record ProcessMetrics(List<Long> pids) {
         return ticks * (1_000_000 / TICKS_PER_SECOND);
     }
 
-    /** Returns the exact CPU time in nanoseconds of each running thread, by its directory in {@code /proc}. */
-    public Map<Path, Long> threadNanos() throws IOException {
-        Map<Path, Long> nanos = new HashMap<>();
-        for (long pid : pids) {
-            try (DirectoryStream<Path> threads =
-                    Files.newDirectoryStream(Path.of("/proc", Long.toString(pid), "task"))) {
-                for (Path thread : threads) {
-                    try {
-                        String counters = Files.readString(thread.resolve("schedstat"));
-                        nanos.put(thread, Long.parseLong(counters.substring(0, counters.indexOf(' '))));
-                    } catch (IOException failure) {
-                        // A thread may exit after it was listed.
-                        if (Files.exists(thread)) {
-                            throw failure;
-                        }
-                    }
-                }
-            }
-        }
-        return nanos;
-    }
-
     /** Resident memory in bytes. */
     public long residentBytes() throws IOException {
         return statusBytes("VmRSS");
@@ -78,25 +52,6 @@ public record ProcessMetrics(List<Long> pids) {
     /** Returns the resident memory that is not a mapped file, which the kernel cannot reclaim, in bytes. */
     public long anonymousBytes() throws IOException {
         return statusBytes("RssAnon");
-    }
-
-    /** Returns the number of operating system threads, including those of the JVM and of native libraries. */
-    public long threads() throws IOException {
-        return countEntries("task");
-    }
-
-    public long fileDescriptors() throws IOException {
-        return countEntries("fd");
-    }
-
-    private long countEntries(String directory) throws IOException {
-        long sum = 0;
-        for (long pid : pids) {
-            try (Stream<Path> entries = Files.list(Path.of("/proc", Long.toString(pid), directory))) {
-                sum += entries.count();
-            }
-        }
-        return sum;
     }
 
     private long statusBytes(String field) throws IOException {

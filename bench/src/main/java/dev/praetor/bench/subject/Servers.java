@@ -3,6 +3,7 @@ package dev.praetor.bench.subject;
 import dev.praetor.bench.load.HttpsFiles;
 import dev.praetor.bench.load.Requests;
 import dev.praetor.bench.load.SimpleClient;
+import java.io.Closeable;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
@@ -13,10 +14,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -25,26 +24,22 @@ import org.jspecify.annotations.Nullable;
  * A cluster of durable servers and optional client agents, each a process on its own loopback address. Closing it stops
  * the processes and deletes their files. Not thread-safe.
  */
-public final class Servers implements Target {
+public final class Servers implements Closeable {
 
     private static final long START_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(300);
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
     private static final int HTTP = 28500;
     private static final int SERVER = 28300;
     private static final int DNS = 28600;
-    private static final int LOG_TAIL_CHARS = 2000;
     private static final String GOSSIP_KEY = Base64.getEncoder().encodeToString(new byte[32]);
 
-    private final String executable;
     private final Path directory;
     private final List<String> addresses;
     private final List<Process> processes = new ArrayList<>();
     private final Settings settings;
-    private final List<CpuLimit> limits = new ArrayList<>();
     private final @Nullable Servers neighbors;
     private String standbyJavaOptions = "";
     private int leader;
-    private int killedServer;
 
     /**
      * The shape of a cluster.
@@ -52,19 +47,11 @@ public final class Servers implements Target {
      * @param tls whether the agents use mutual TLS for RPC and Raft
      * @param secured whether ACLs and gossip encryption are enabled; requests without a token have full access
      * @param hcl additional configuration fragments
-     * @param cgroup the parent of the cgroups that limit each agent to a tenth of a core, or null for no limit
      */
-    public record Settings(
-            int servers,
-            int clients,
-            boolean tls,
-            boolean secured,
-            List<String> hcl,
-            @Nullable Path cgroup) {}
+    public record Settings(int servers, int clients, boolean tls, boolean secured, List<String> hcl) {}
 
-    private Servers(String executable, Settings settings, @Nullable Servers neighbors) throws IOException {
+    private Servers(Settings settings, @Nullable Servers neighbors) throws IOException {
         this.neighbors = neighbors;
-        this.executable = executable;
         this.settings = settings;
         addresses = new ArrayList<>(freeAddresses(settings.servers() + settings.clients(), HTTP));
         directory = Files.createTempDirectory("praetor-bench");
@@ -77,13 +64,7 @@ public final class Servers implements Target {
      *     a log
      */
     public static Servers start(String executable, Settings settings) throws IOException, InterruptedException {
-        return start(executable, settings, true, null);
-    }
-
-    /** Starts the agents and returns once all of them report a leader. */
-    public static Servers startUntilLeader(String executable, Settings settings)
-            throws IOException, InterruptedException {
-        return start(executable, settings, false, null);
+        return start(executable, settings, null);
     }
 
     /**
@@ -96,16 +77,12 @@ public final class Servers implements Target {
         List<String> hcl = new ArrayList<>(settings.hcl());
         hcl.add("migration { from_consul = true }");
         hcl.add("retry_join = [\"%s:%d\"]".formatted(addresses.getFirst(), SERVER + 1));
-        return start(
-                praetor,
-                new Settings(settings.servers(), 0, settings.tls(), settings.secured(), hcl, null),
-                true,
-                this);
+        return start(praetor, new Settings(settings.servers(), 0, settings.tls(), settings.secured(), hcl), this);
     }
 
-    private static Servers start(String executable, Settings settings, boolean writable, @Nullable Servers neighbors)
+    private static Servers start(String executable, Settings settings, @Nullable Servers neighbors)
             throws IOException, InterruptedException {
-        Servers servers = new Servers(executable, settings, neighbors);
+        Servers servers = new Servers(settings, neighbors);
         try {
             if (settings.tls() && neighbors == null) {
                 HttpsFiles.create(executable, servers.directory);
@@ -124,9 +101,7 @@ public final class Servers implements Target {
             }
             // Poll slowly, because the requests use the CPU of the starting agents.
             servers.awaitAll("report a leader", 250, number -> servers.leaderAccordingTo(number) >= 0);
-            if (writable) {
-                servers.awaitWritable();
-            }
+            servers.awaitWritable();
             servers.leader = servers.findLeader();
             return servers;
         } catch (IOException | InterruptedException failure) {
@@ -136,7 +111,7 @@ public final class Servers implements Target {
     }
 
     /** Returns a block of loopback addresses whose first address has the port free. */
-    static List<String> freeAddresses(int count, int port) throws IOException {
+    public static List<String> freeAddresses(int count, int port) throws IOException {
         SplittableRandom random = new SplittableRandom();
         while (true) {
             String prefix = "127." + random.nextInt(64, 250) + "." + random.nextInt(1, 250) + ".";
@@ -151,7 +126,7 @@ public final class Servers implements Target {
         }
     }
 
-    private Process launch(int number, List<String> program, String... flags) throws IOException {
+    private Process launch(int number, List<String> program) throws IOException {
         boolean server = number < settings.servers();
         Path serverDirectory = Files.createDirectories(directory.resolve("s" + number));
         Path configuration = serverDirectory.resolve("agent.json");
@@ -174,15 +149,9 @@ public final class Servers implements Target {
                                         .rpcConfiguration(server ? "server" : "client")
                                 : "\"tls\": {}",
                         settings.secured() ? AgentProcess.ACL_CONFIG : "{}"));
-        List<String> command = new ArrayList<>();
-        if (settings.cgroup() != null) {
-            limits.add(CpuLimit.tenthOfCore(settings.cgroup()));
-            command.addAll(limits.getLast().commandPrefix());
-        }
-        command.addAll(program);
+        List<String> command = new ArrayList<>(program);
         command.addAll(List.of("agent", "-config-file", configuration.toString()));
         settings.hcl().forEach(fragment -> command.add("-hcl=" + fragment));
-        command.addAll(List.of(flags));
         if (settings.secured()) {
             command.add("-encrypt=" + GOSSIP_KEY);
         }
@@ -206,7 +175,7 @@ public final class Servers implements Target {
     }
 
     /** Waits until every agent accepts a write. */
-    public void awaitWritable() throws IOException, InterruptedException {
+    private void awaitWritable() throws IOException, InterruptedException {
         awaitAll("accept a write", 20, this::acceptsWrites);
     }
 
@@ -240,8 +209,7 @@ public final class Servers implements Target {
     }
 
     private String logTail(int number) throws IOException {
-        String log = Files.readString(directory.resolve("s" + number).resolve("log"));
-        return log.substring(Math.max(0, log.length() - LOG_TAIL_CHARS));
+        return AgentProcess.logTail(directory.resolve("s" + number).resolve("log"));
     }
 
     private int findLeader() throws IOException, InterruptedException {
@@ -278,27 +246,13 @@ public final class Servers implements Target {
         return new InetSocketAddress(addresses.get(number), HTTP);
     }
 
-    @Override
+    /** Returns the HTTP address of the leader. */
     public InetSocketAddress address() {
         return http(leader);
     }
 
-    @Override
-    public List<InetSocketAddress> followers() {
-        return IntStream.range(0, settings.servers())
-                .filter(number -> number != leader)
-                .mapToObj(this::http)
-                .toList();
-    }
-
-    @Override
     public InetSocketAddress dnsAddress() {
         return new InetSocketAddress(addresses.get(leader), DNS);
-    }
-
-    @Override
-    public Optional<ProcessMetrics> process() {
-        return Optional.of(process(servers()));
     }
 
     /** Returns the processes of the agents with the given HTTP addresses. */
@@ -327,37 +281,13 @@ public final class Servers implements Target {
      * Starts another client agent, and returns its HTTP address once it accepts writes.
      *
      * @param program its executable, after any command that wraps it
-     * @param flags additional agent flags, for this start only
      */
-    public InetSocketAddress addClient(List<String> program, String... flags) throws IOException, InterruptedException {
+    public InetSocketAddress addClient(List<String> program) throws IOException, InterruptedException {
         int number = addresses.size();
         addresses.add(addresses.getFirst().replaceFirst("\\d+$", Integer.toString(number + 1)));
-        processes.add(launch(number, program, flags));
+        processes.add(launch(number, program));
         await(number, "accept a write", 20, this::acceptsWrites);
         return http(number);
-    }
-
-    /** Returns one agent as a target of its own. Closing that target kills only this agent. */
-    public Target target(InetSocketAddress agent) {
-        return new Member(this, agent);
-    }
-
-    private record Member(Servers cluster, InetSocketAddress address) implements Target {
-
-        @Override
-        public InetSocketAddress dnsAddress() {
-            return new InetSocketAddress(address.getAddress(), DNS);
-        }
-
-        @Override
-        public Optional<ProcessMetrics> process() {
-            return Optional.of(cluster.process(List.of(address)));
-        }
-
-        @Override
-        public void close() {
-            cluster.kill(address);
-        }
     }
 
     /** Begins a planned restart, and waits for the agent to exit. Kills an agent that has no planned restarts. */
@@ -382,43 +312,10 @@ public final class Servers implements Target {
         AgentProcess.kill(processes.get(number(agent)));
     }
 
-    /** Drains a follower, kills it with SIGKILL, and returns its HTTP address. */
-    public InetSocketAddress killFollower(Consumer<InetSocketAddress> drain) throws IOException, InterruptedException {
-        leader = findLeader();
-        InetSocketAddress follower = followers().getFirst();
-        drain.accept(follower);
-        killedServer = number(follower);
-        AgentProcess.kill(processes.get(killedServer));
-        return follower;
-    }
-
-    /**
-     * Kills the current leader with SIGKILL.
-     *
-     * @return the time of the kill, from {@link System#nanoTime}
-     */
-    public long killLeader() throws IOException, InterruptedException {
-        leader = findLeader();
-        killedServer = leader;
-        long killed = System.nanoTime();
-        processes.get(leader).destroyForcibly().waitFor();
-        return killed;
-    }
-
-    /** Restarts the last killed server and returns once all servers accept writes. */
-    public void restartKilled() throws IOException, InterruptedException {
-        processes.set(killedServer, launch(killedServer, List.of(executable)));
-        awaitWritable();
-        leader = findLeader();
-    }
-
     @Override
     public void close() throws IOException {
         for (Process process : processes) {
             AgentProcess.kill(process);
-        }
-        for (CpuLimit limit : limits) {
-            limit.close();
         }
         AgentProcess.deleteRecursively(directory);
     }

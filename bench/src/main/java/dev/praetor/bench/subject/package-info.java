@@ -1,4 +1,4 @@
-/** The system under test: an agent started by the benchmark or one that is already running. */
+/** Starts the agents under test, and reads their CPU time and memory. */
 @NullMarked
 package dev.praetor.bench.subject;
 

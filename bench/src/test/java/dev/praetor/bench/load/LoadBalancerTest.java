@@ -13,20 +13,12 @@ import org.junit.jupiter.api.Test;
 class LoadBalancerTest {
 
     @Test
-    void countsErrorsAndBrokenConnectionsExceptOnDisabledAgents() throws IOException {
-        HttpServer healthy = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        HttpServer leaving = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        try (LoadBalancer balancer = new LoadBalancer(List.of(healthy.getAddress(), leaving.getAddress()))) {
-            healthy.createContext("/broken", HttpExchange::close);
-            healthy.createContext("/key", exchange -> exchange.sendResponseHeaders(200, -1));
-            leaving.createContext("/key", exchange -> {
-                balancer.enable(healthy.getAddress());
-                balancer.disable(leaving.getAddress());
-                exchange.close();
-            });
-            healthy.start();
-            leaving.start();
-            balancer.disable(healthy.getAddress());
+    void countsErrorsAndBrokenConnections() throws IOException {
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        try (LoadBalancer balancer = new LoadBalancer(List.of(server.getAddress()))) {
+            server.createContext("/broken", HttpExchange::close);
+            server.createContext("/key", exchange -> exchange.sendResponseHeaders(200, -1));
+            server.start();
 
             assertThat(balancer.call(Requests.get("/key"))).isPresent();
             assertThat(balancer.failures()).isZero();
@@ -35,8 +27,7 @@ class LoadBalancerTest {
             assertThat(balancer.call(Requests.get("/broken"))).isEmpty();
             assertThat(balancer.failures()).isEqualTo(2);
         } finally {
-            healthy.stop(0);
-            leaving.stop(0);
+            server.stop(0);
         }
     }
 }

@@ -46,36 +46,6 @@ class TableTest {
         assertThat(print(table)).isEqualTo("metric  unit  praetor\nget     us          -\n");
     }
 
-    @Test
-    void omitsRatioForRejectedRequest() {
-        Table table = new Table(List.of("praetor", "consul"));
-        table.add("praetor", List.of(new Measurement("get", "us", 10).rejected(414)));
-        table.add("consul", List.of(new Measurement("get", "us", 40)));
-
-        assertThat(print(table)).isEqualTo("""
-            metric  unit              praetor  consul  ratio  budget
-            get     us    rejected (414) 10.0    40.0      -
-            """);
-    }
-
-    @Test
-    void comparesResultsOfTheSameSubject() {
-        Table table = new Table(List.of("praetor", "consul"));
-        table.add("praetor", List.of(new Measurement("get", "us", 10), new Measurement("acl-get", "us", 15)));
-        table.add(
-                "consul",
-                List.of(new Measurement("get", "us", 40), new Measurement("acl-get", "us", 40).rejected(403)));
-        table.compare(new Comparison("acl-get, times get", "acl-get", "get", 1.2));
-        table.compare(new Comparison("acl-put, times put", "acl-put", "put", 1.2));
-
-        assertThat(print(table)).isEqualTo("""
-            metric              unit  praetor               consul  ratio        budget
-            get                 us       10.0                 40.0   0.25
-            acl-get             us       15.0  rejected (403) 40.0      -
-            acl-get, times get  x        1.50                    -      -  <= 1.20 OVER
-            """);
-    }
-
     private static String print(Table table) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         table.print(new PrintStream(bytes, true, StandardCharsets.UTF_8));

@@ -23,13 +23,4 @@ final class LiveHeapTest {
     void isUnknownWithoutAProfile() {
         assertThat(LiveHeap.parse("Permission denied")).isNaN();
     }
-
-    @Test
-    void listsTheClassesThatGrewMost() {
-        String row = "1: %1$d [1: %1$d] @\n#\t%2$s\n\n";
-        String before = row.formatted(90_000, "Large") + row.formatted(1000, "Leak") + row.formatted(5000, "Gone");
-        String after = row.formatted(90_000, "Large") + row.formatted(2000, "New") + row.formatted(8000, "Leak");
-
-        assertThat(LiveHeap.largestGrowth(before, after, 5)).containsExactly("Leak +7 kB", "New +2 kB");
-    }
 }
