@@ -19,6 +19,7 @@ final class JsonParser {
             Pattern.compile("-?(?:0|[1-9][0-9]{0,999})(?:\\.[0-9]{1,999})?(?:[eE][+-]?[0-9]{1,9})?");
 
     private final String text;
+    private final Matcher number;
     private final @Nullable Layout layout;
     private int position;
     private int depth;
@@ -27,6 +28,7 @@ final class JsonParser {
     JsonParser(String text, @Nullable Layout layout) {
         this.layout = layout;
         this.text = text;
+        this.number = NUMBER.matcher(text);
     }
 
     @Nullable
@@ -42,10 +44,13 @@ final class JsonParser {
 
     /** Skips whitespace and returns the next character without consuming it. */
     private char peek() {
-        while (position < text.length() && " \t\r\n".indexOf(text.charAt(position)) >= 0) {
-            position++;
+        for (; position < text.length(); position++) {
+            char next = text.charAt(position);
+            if (next != ' ' && next != '\n' && next != '\r' && next != '\t') {
+                return next;
+            }
         }
-        return position < text.length() ? text.charAt(position) : END;
+        return END;
     }
 
     private @Nullable Object value() {
@@ -123,18 +128,20 @@ final class JsonParser {
     }
 
     private String string() {
-        StringBuilder out = new StringBuilder();
+        // Most strings have no escapes, and need no builder.
+        StringBuilder out = null;
         int from = ++position;
         while (position < text.length()) {
             char next = text.charAt(position);
             if (next == '"') {
-                out.append(text, from, position++);
-                return out.toString();
+                String rest = text.substring(from, position++);
+                return out == null ? rest : out.append(rest).toString();
             }
             if (next < ' ') {
                 throw unexpected("control characters to be escaped");
             }
             if (next == '\\') {
+                out = out == null ? new StringBuilder() : out;
                 out.append(text, from, position++);
                 out.append(readEscape());
                 from = position;
@@ -183,8 +190,7 @@ final class JsonParser {
     }
 
     private BigDecimal number() {
-        Matcher number = NUMBER.matcher(text).region(position, text.length());
-        if (!number.lookingAt()) {
+        if (!number.region(position, text.length()).lookingAt()) {
             throw unexpected("a value");
         }
         position = number.end();

@@ -3,6 +3,7 @@ package dev.praetor.client.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.praetor.build.AllocatedBytes;
 import dev.praetor.build.Seed;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -33,6 +34,18 @@ final class JsonTextTest {
             })
     void roundTrips(String text) {
         assertThat(JsonText.write(JsonText.read(text))).isEqualTo(text);
+    }
+
+    @Test
+    void copiesAStringWithoutEscapesOnlyOnce() {
+        String text = "[" + ("\"" + "v".repeat(1000) + "\",").repeat(100) + "null]";
+        assertThat(AllocatedBytes.by(() -> JsonText.read(text))).isLessThan(text.length() * 3L / 2);
+    }
+
+    @Test
+    void allocatesNoMatcherForEachNumber() {
+        String text = "[" + "12345,".repeat(1000) + "null]";
+        assertThat(AllocatedBytes.by(() -> JsonText.read(text))).isLessThan(1000 * 200);
     }
 
     @Test
