@@ -135,6 +135,12 @@ public final class GoRegexp {
         return List.copyOf(groups);
     }
 
+    /** Returns the index at which the first match starts, or -1. */
+    public int indexIn(String text) {
+        Matcher matcher = searchPattern.matcher(text);
+        return (deep ? DeepStack.call(matcher::find) : matcher.find()) ? matcher.start() : -1;
+    }
+
     /** Returns whether the pattern matches anywhere in a string. */
     public boolean isFoundIn(CharSequence text) {
         Matcher matcher = searchPattern.matcher(text);

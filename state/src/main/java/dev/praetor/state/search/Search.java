@@ -35,8 +35,8 @@ public final class Search {
 
         /** Scales the limits down for a query with several terms, each of which scans the rows again. */
         public Bounds dividedAmongTerms(SearchQuery query) {
-            int terms = new SearchTerms(query.text()).size();
-            return new Bounds(Math.ceilDiv(rows, terms), Math.ceilDiv(valueBytes, terms));
+            int cost = new SearchTerms(query.text()).cost();
+            return new Bounds(Math.ceilDiv(rows, cost), Math.ceilDiv(valueBytes, cost));
         }
     }
 

@@ -5,21 +5,23 @@ import dev.praetor.state.kv.ByteSearch;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** A search string, matched ignoring ASCII case, in time linear in the input. Immutable. */
+/** A search string, matched ignoring case, in time linear in the input. Immutable. */
 final class SearchText {
 
     private final int length;
+    private final boolean isAscii;
     private final byte first;
     private final byte firstUpperCase;
     private final ByteSearch search;
 
     /** @param text not empty */
     SearchText(String text) {
-        byte[] lower = text.getBytes(StandardCharsets.UTF_8);
+        byte[] lower = CaseFolding.foldNonAscii(text.getBytes(StandardCharsets.UTF_8), 0);
         for (int position = 0; position < lower.length; position++) {
             lower[position] = lower(lower[position]);
         }
         length = lower.length;
+        isAscii = length == text.length();
         first = lower[0];
         firstUpperCase = first >= 'a' && first <= 'z' ? (byte) (first - ('a' - 'A')) : first;
         search = new ByteSearch(Bytes.wrap(lower));
@@ -57,7 +59,8 @@ final class SearchText {
     }
 
     /** Returns the offset of the best match, the first among equals, or -1. */
-    int find(byte[] in, int from) {
+    int find(byte[] text, int from) {
+        byte[] in = isAscii ? text : CaseFolding.foldNonAscii(text, from);
         int found = -1;
         int matched = 0;
         for (int offset = from; offset < in.length; offset++) {

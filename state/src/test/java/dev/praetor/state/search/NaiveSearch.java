@@ -196,7 +196,6 @@ record NaiveSearch(StateSnapshot state, String text, Authorizer authorizer) {
         return quality;
     }
 
-    /** Assumes that non-ASCII letters are already lowercase. */
     private static String lower(String text) {
         return text.toLowerCase(Locale.ROOT);
     }

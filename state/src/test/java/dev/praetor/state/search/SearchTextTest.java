@@ -33,18 +33,34 @@ class SearchTextTest {
     }
 
     @Test
-    void ignoresCaseOnlyForAscii() {
-        assertThat(new SearchText("É").quality("é")).isNull();
+    void ignoresCaseInEveryScript() {
+        assertThat(new SearchText("привет").quality("Привет")).isEqualTo(MatchQuality.EQUAL);
+        assertThat(new SearchText("KÖLN").quality("in Köln")).isEqualTo(MatchQuality.WORD);
+        assertThat(new SearchText("ΟΔΟΣ").quality("οδος")).isEqualTo(MatchQuality.EQUAL);
         assertThat(new SearchText("É").quality("CAFÉ")).isEqualTo(MatchQuality.INSIDE);
+        assertThat(new SearchText("É").quality("e")).isNull();
+    }
+
+    @Test
+    void findsTextAfterArbitraryBytes() {
+        Random random = new Random(Seed.VALUE);
+        byte[] word = "Привет".getBytes(StandardCharsets.UTF_8);
+        for (int round = 0; round < ROUNDS; round++) {
+            int offset = random.nextInt(8);
+            byte[] value = new byte[offset + word.length + random.nextInt(4)];
+            random.nextBytes(value);
+            System.arraycopy(word, 0, value, offset, word.length);
+            byte[] stored = value.clone();
+            assertThat(new SearchText("пРИВЕТ").find(value, 0)).isEqualTo(offset);
+            assertThat(value).isEqualTo(stored);
+        }
     }
 
     private static String text(Random random, int length) {
         StringBuilder text = new StringBuilder();
         for (int i = 0; i < length; i++) {
-            text.append("abé/1".charAt(random.nextInt(5)));
+            text.append("abéжḁ/1".charAt(random.nextInt(7)));
         }
-        return random.nextBoolean()
-                ? text.toString()
-                : text.toString().toUpperCase(Locale.ROOT).replace('É', 'é');
+        return random.nextBoolean() ? text.toString() : text.toString().toUpperCase(Locale.ROOT);
     }
 }
