@@ -24,9 +24,8 @@ public final class Responses {
     public static HttpError tooLarge(long length, long limit, String setting) {
         return new HttpError(
                 413,
-                "Request body(" + length + " bytes) too large, max size: " + limit
-                        + " bytes. See https://developer.hashicorp.com/docs/agent/config/config-files#" + setting
-                        + ".");
+                "Request body(" + length + " bytes) too large, max size: " + limit + " bytes. Set limits." + setting
+                        + " to raise the limit.");
     }
 
     /** Adds the index of a write, for a later read with {@code min-index}. Older servers report none. */

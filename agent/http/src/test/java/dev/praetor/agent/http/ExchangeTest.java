@@ -145,8 +145,7 @@ class ExchangeTest {
 
     @Test
     void letsTheEndpointRejectALargeBodyAfterItsOtherChecks() {
-        String rejection = "too large, max size: 100 bytes. See"
-                + " https://developer.hashicorp.com/docs/agent/config/config-files#kv_max_value_size.";
+        String rejection = "too large, max size: 100 bytes. Set limits.kv_max_value_size to raise the limit.";
 
         assertThat(server.exchange(put("/v1/small/k", "x".repeat(101))))
                 .startsWith("HTTP/1.1 413 Request Entity Too Large")

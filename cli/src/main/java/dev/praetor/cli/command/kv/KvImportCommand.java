@@ -102,7 +102,7 @@ public final class KvImportCommand implements Command {
         if (!value.flags().equals("0")) {
             target.with("flags", value.flags());
         }
-        KvRequests.write(client, target, value.bytes(), terminal);
+        client.put(target, value.bytes()).isTrue();
     }
 
     /** Joins the prefix and key and normalizes the path, keeping a trailing slash. */

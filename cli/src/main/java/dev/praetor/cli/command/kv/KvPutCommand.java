@@ -111,7 +111,7 @@ public final class KvPutCommand implements Command {
                 requests.requireFeature(client, "ttl");
                 target.with("ttl", GoDuration.expandDays(ttl.get()));
             }
-            boolean written = KvRequests.write(client, target, data, terminal);
+            boolean written = client.put(target, data).isTrue();
             if (!written && (cas.get() || acquire.get() || release.get())) {
                 return fail(terminal, failure);
             }

@@ -16,8 +16,6 @@ import org.jspecify.annotations.Nullable;
 /** Flags and request helpers shared by the {@code kv} commands. Not thread-safe. */
 final class KvRequests {
 
-    private static final int TOO_LARGE = 413;
-
     private final ScopedRequests requests;
 
     KvRequests(FlagSet flags) {
@@ -61,24 +59,5 @@ final class KvRequests {
     /** Throws unless the agent and every server of the target datacenter support a feature. */
     void requireFeature(ConsulClient client, String feature) throws ClientException {
         PraetorFeatures.require(client, requests.inDatacenter(PraetorFeatures.PATH), feature);
-    }
-
-    /**
-     * Writes a value.
-     *
-     * @return whether the write was applied
-     * @throws ClientException if the request fails; on a terminal, the error for an oversized value names the setting
-     *     that limits it
-     */
-    static boolean write(ConsulClient client, Target target, byte[] value, Terminal terminal) throws ClientException {
-        AgentResponse response = client.put(target, value);
-        try {
-            return response.isTrue();
-        } catch (ClientException e) {
-            throw response.status() == TOO_LARGE && terminal.isStderrTty()
-                    ? new ClientException(e.getMessage()
-                            + "\nTo allow larger values, raise limits.kv_max_value_size in the agent's configuration.")
-                    : e;
-        }
     }
 }

@@ -13,6 +13,7 @@ import dev.praetor.agent.http.Response;
 import dev.praetor.agent.http.Responses;
 import dev.praetor.agent.http.Routes;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.model.kv.BatchLimits;
 import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.request.QueryMetaBuilder;
 import dev.praetor.model.request.QueryOptions;
@@ -51,7 +52,7 @@ public final class TransactionEndpoint implements Handler {
 
     public static void register(Routes routes, Api api) {
         routes.put("/v1/txn", "Run a transaction")
-                .query(READ)
+                .query(READ, "batch")
                 .body(Operation[].class)
                 .returns(TxnResponse.class, TxnReadResponse.class)
                 .alsoWithStatus(409)
@@ -68,9 +69,11 @@ public final class TransactionEndpoint implements Handler {
         }
         DecodeBudget budget = DecodeBudget.forRequest();
         List<TxnOp> decoded = read(request, budget);
-        if (decoded.size() > MAX_OPERATIONS) {
+        boolean isBatch = request.parameters().has("batch") && decoded.stream().allMatch(TransactionEndpoint::isKeyCas);
+        int most = isBatch ? BatchLimits.MAX_KEYS : MAX_OPERATIONS;
+        if (decoded.size() > most) {
             throw new HttpError(
-                    413, "Transaction contains too many operations (" + decoded.size() + " > " + MAX_OPERATIONS + ")");
+                    413, "Transaction contains too many operations (" + decoded.size() + " > " + most + ")");
         }
         // Only catalog objects expand when they are decoded. Keys count with the size of the body, as in a KV write:
         // the estimate is four times that, and would reject parallel transactions that fit into the heap.
@@ -79,6 +82,12 @@ public final class TransactionEndpoint implements Handler {
         }
         Operations operations = Operations.of(decoded, api.datacenter());
         return operations.readOnly() ? read(request, operations) : write(request, operations);
+    }
+
+    /** Whether an operation touches one key and returns no stored value, so that the body's size bounds its cost. */
+    private static boolean isKeyCas(TxnOp operation) {
+        return operation.kv() != null
+                && (operation.kv().verb().equals("cas") || operation.kv().verb().equals("delete-cas"));
     }
 
     private static boolean hasCatalogObject(TxnOp operation) {
