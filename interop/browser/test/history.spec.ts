@@ -1,16 +1,11 @@
 import type { Locator, Page } from '@playwright/test';
 import { DEFAULT_DENY, READER, ROOT } from '../data/access';
 import { instance, register } from '../data/catalog';
-import type { Agent } from '../support/Agent';
 import { checkAppearance, fitsInAllWidths } from '../support/appearance';
+import { GONE, rawValue } from '../support/keys';
 import { expect, logIn, test } from '../support/test';
 
-/** The console message that browsers log when a key does not exist. */
-const GONE = /status of 404 .*\/v1\/kv\//;
-
 const records = (page: Page) => page.getByRole('list', { name: /^History of/ }).getByRole('listitem');
-
-const rawValue = async (agent: Agent, key: string) => (await agent.send('GET', `/v1/kv/${key}?raw`)).text();
 
 async function openDiff(record: Locator): Promise<Locator> {
     await record.getByRole('button', { name: 'Diff' }).click();
@@ -82,7 +77,7 @@ test.describe('in another time zone', () => {
         // The next write must fall in a later second.
         await expect.poll(() => Date.now() - Date.parse(Time)).toBeGreaterThan(1000);
 
-        await page.goto(`${agent.url}/ui/dc1/timeline?filter=paged/&since=15m`);
+        await page.goto(`${agent.url}/ui/dc1/timeline?filter=paged/&since=15m&repeats=all`);
         await expect(records(page)).toHaveCount(100);
         await page.getByRole('button', { name: 'Load older records' }).click();
         await expect(records(page)).toHaveCount(120);
@@ -100,6 +95,16 @@ test.describe('in another time zone', () => {
         await expect(records(page).filter({ hasText: 'paged/later' })).toHaveCount(0);
         await fitsInAllWidths(page, 'timeline-range');
     });
+});
+
+test('the timeline filter matches the action that a row shows', async ({ page, agent }) => {
+    await agent.put('/v1/kv/kept', 'x');
+    await agent.put('/v1/kv/gone', 'x');
+    await agent.send('DELETE', '/v1/kv/gone');
+    await page.goto(`${agent.url}/ui/dc1/timeline?filter=deleted`);
+    await expect(records(page)).toHaveText([/gone deleted/]);
+    await page.getByRole('searchbox').fill('gone -deleted');
+    await expect(records(page)).toHaveText([/gone created/]);
 });
 
 test('a folder is rolled back only as previewed', async ({ page, agent, watch }) => {

@@ -1,8 +1,6 @@
 import { readFile } from 'node:fs/promises';
+import { GONE } from '../support/keys';
 import { expect, test } from '../support/test';
-
-/** The console message that browsers log when a key does not exist. */
-const GONE = /status of 404 .*\/v1\/kv\//;
 
 test('a key is created, edited and deleted', async ({ page, agent, watch }) => {
     watch.expect(GONE);
@@ -125,7 +123,7 @@ test('an import explains an invalid file and masks secrets in its preview', asyn
     await page.goto(`${agent.url}/ui/dc1/kv/imported/`);
     await page.getByRole('button', { name: 'Folder', exact: true }).click();
     await page.getByRole('menuitem', { name: 'Import' }).click();
-    await page.getByRole('checkbox', { name: 'Add the prefix' }).check();
+    await page.getByLabel('Target prefix').fill('imported/');
     const dialog = page.getByRole('dialog');
     const choose = async (value: string) => {
         const buffer = Buffer.from(JSON.stringify([{ key: 'password', value }]));

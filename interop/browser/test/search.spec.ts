@@ -1,5 +1,6 @@
 import { NAMES } from '../data/incident';
 import { checkAppearance } from '../support/appearance';
+import { GONE } from '../support/keys';
 import { expect, test } from '../support/test';
 
 test('search takes words in any order and forgives a typo', async ({ page, agent }) => {
@@ -62,4 +63,51 @@ test('the tree scrolls to the open folder, even beyond its first 200', async ({ 
         ).toBeInViewport();
         await expect(page.getByRole('heading', { level: 1 })).toBeInViewport();
     }
+});
+
+test('search ignores case in every script and takes expressions, from any folder or key', async ({
+    page,
+    agent,
+    watch,
+}) => {
+    watch.expect(GONE);
+    await agent.put('/v1/kv/texts/greeting', 'Привет');
+    await agent.put('/v1/kv/cities/Köln', 'x');
+    await agent.put('/v1/kv/db/url', 'jdbc:h2:mem');
+    await agent.put('/v1/kv/db/note', 'use jdbc');
+    const results = page.getByRole('region', { name: /Search results/ }).getByRole('link');
+    for (const path of ['empty/', 'db/?selected=db/note']) {
+        await page.goto(`${agent.url}/ui/dc1/kv/${path}`);
+        for (const [text, key] of Object.entries({
+            привет: 'texts/greeting',
+            KÖLN: 'cities/Köln',
+            '/^jdbc/': 'db/url',
+        })) {
+            await page.getByRole('searchbox').fill(text);
+            await expect(results).toHaveText([key]);
+        }
+    }
+    await checkAppearance(page, 'search-with-key');
+});
+
+test('a failed search or listing is not shown as an empty result', async ({ page, agent, watch }) => {
+    watch.expect(/status of (404|500)/);
+    await agent.put('/v1/kv/texts/greeting', 'hello');
+    await page.route(/praetor\/search/, (route) => route.fulfill({ status: 500, body: 'No cluster leader' }));
+    await page.goto(`${agent.url}/ui/dc1/kv/?filter=hello`);
+    const results = page.getByRole('region', { name: /Search results/ });
+    await expect(results).toContainText(/Search failed.*No cluster leader/);
+    await expect(results).not.toContainText('No results');
+    await page.keyboard.press('Control+k');
+    await page.getByRole('combobox', { name: /^Search/ }).fill('nodes');
+    await expect(page.getByRole('dialog')).toContainText('Search failed: No cluster leader');
+    await page.keyboard.press('Escape');
+    await checkAppearance(page, 'search-failed');
+    await page.unrouteAll();
+    await results.getByRole('button', { name: 'Try again' }).click();
+    await expect(results.getByRole('link')).toHaveText(['texts/greeting']);
+
+    await page.route(/\/v1\/kv\//, (route) => route.fulfill({ status: 404, body: 'No such route in the proxy' }));
+    await page.goto(`${agent.url}/ui/dc1/kv/texts/`);
+    await expect(page.getByRole('alert')).toContainText('No such route in the proxy');
 });

@@ -1,4 +1,5 @@
-import { parseJson, request, withQuery } from './client';
+import { parseJson, read, request, withQuery } from './client';
+import { withTimeout } from './poll';
 
 /** The history journal: /v1/praetor/history and /v1/praetor/rollback. */
 
@@ -87,8 +88,45 @@ export async function readHistory(path: string, signal: AbortSignal): Promise<Hi
     };
 }
 
+const TIMEOUT_SECONDS = 30;
+
+const readOnce = (query: Parameters<typeof withQuery>[1], signal = new AbortController().signal) =>
+    withTimeout((inner) => readHistory(withQuery(HISTORY, query), inner), TIMEOUT_SECONDS, signal);
+
+/** Reads the net changes of the selected objects after an index. */
+export const readDiff = (selection: Selection, since: number, dc: string) =>
+    readOnce({ ...selection, diff: true, since, dc });
+
+/** Returns the prefixes among the selected keys that history does not record. */
+export async function readExcluded(selection: Selection, dc: string): Promise<readonly string[]> {
+    const { index } = await readOnce({ ...selection, limit: 1, dc });
+    return (await readDiff(selection, index, dc)).excluded ?? [];
+}
+
+/** A rollback changes at most this many keys, and the pages are limited in size too. */
+const MAX_WRITE_KEYS = 10_000;
+const MAX_WRITE_PAGES = 8;
+
+/** Reads the key records of the write at an index. Returns undefined if it is too large. */
+export async function readWrite(index: number, dc: string, signal?: AbortSignal) {
+    const records: HistoryRecord[] = [];
+    let after: string | undefined;
+    for (let pages = 0; pages < MAX_WRITE_PAGES && records.length < MAX_WRITE_KEYS; pages++) {
+        const page = await readOnce(
+            { kind: 'key', since: index - 1, until: index, limit: MAX_WRITE_KEYS, after, dc },
+            signal,
+        );
+        records.push(...page.records);
+        after = page.next;
+        if (after === undefined) {
+            return records;
+        }
+    }
+    return undefined;
+}
+
 /** Restores the selected objects to index `to`, unless one changed after index `cas`. Returns how many it changed. */
 export async function rollBack(selection: Selection, to: number, cas: number, dc: string): Promise<number> {
-    const response = await request(withQuery('/v1/praetor/rollback', { ...selection, to, cas, dc }), { method: 'PUT' });
-    return ((await response.json()) as { Changed: number }).Changed;
+    const path = withQuery('/v1/praetor/rollback', { ...selection, to, cas, dc });
+    return (await read<{ Changed: number }>(path, { method: 'PUT' })).value.Changed;
 }

@@ -1,6 +1,8 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
+import { session } from '../session/token';
+import { settings } from '../settings';
 import { readsFor } from '../text/keyTransactions';
-import { ApiError, read, withQuery } from './client';
+import { ApiError, type ApiResponse, read, request, withQuery } from './client';
 import { levelOf, pathAround, pathOfKey } from './keyPaths';
 import { NOTHING } from './LiveRead';
 import { type Live, refresh, useLive } from './live';
@@ -10,12 +12,21 @@ interface Results {
     readonly Results: readonly { readonly KV: KeyPair }[] | null;
 }
 
+/** Whether the servers said that a key or prefix does not exist. A 404 without an index comes from a proxy. */
+export const isAbsent = (error: unknown): boolean =>
+    error instanceof ApiError && error.status === 404 && error.index > 0;
+
 /** Reads keys in as many requests as needed. Omits keys that do not exist or that the token cannot read. */
-export async function readKeys(keys: readonly string[], datacenter: string): Promise<Map<string, KeyPair>> {
+export async function readKeys(
+    keys: readonly string[],
+    datacenter: string,
+    options: { isConsistent?: true; signal?: AbortSignal } = {},
+): Promise<Map<string, KeyPair>> {
+    const { isConsistent, ...call } = options;
     const found = new Map<string, KeyPair>();
     for (const body of readsFor(keys)) {
-        const path = withQuery('/v1/txn', { dc: datacenter });
-        const { value } = await read<Results>(path, { method: 'PUT', body, isRead: true });
+        const path = withQuery('/v1/txn', { consistent: isConsistent, dc: datacenter });
+        const { value } = await read<Results>(path, { ...call, method: 'PUT', body, isRead: !isConsistent });
         for (const { KV } of value.Results ?? []) {
             if (KV.ModifyIndex > 0) {
                 found.set(KV.Key, KV);
@@ -25,22 +36,69 @@ export async function readKeys(keys: readonly string[], datacenter: string): Pro
     return found;
 }
 
+export interface KeyTree {
+    readonly pairs: readonly KeyPair[];
+    /** Says that ACLs hide other keys with the prefix, or that they may. */
+    readonly warning: string | undefined;
+}
+
 /** Reads all keys with the given prefix, including their values. */
-export async function readTree(prefix: string, datacenter: string): Promise<readonly KeyPair[]> {
+export async function readTree(prefix: string, dc: string): Promise<KeyTree> {
     const path = pathOfKey(prefix);
+    const body = [{ KV: { Verb: 'get-tree', Key: prefix } }];
+    const { value, isFiltered } = await (path === undefined
+        ? read<Results>(withQuery('/v1/txn', { dc }), { method: 'PUT', body, isRead: true }).then((response) => ({
+              ...response,
+              value: (response.value.Results ?? []).map(({ KV }) => KV),
+          }))
+        : emptyIfNotFound(read<readonly KeyPair[]>(withQuery(path, { recurse: true, dc }))));
+    // Servers do not tell an anonymous caller that they removed results.
+    const mayBeFiltered = settings.aclsEnabled && (session() === null || value.length === 0);
+    const doubt = mayBeFiltered ? 'ACLs may hide keys in this folder from you.' : undefined;
+    return { pairs: value, warning: isFiltered ? 'ACLs hide some keys in this folder from your token.' : doubt };
+}
+
+/** Returns the milliseconds until a key expires: Infinity if it has no TTL, and undefined if it does not exist. */
+export async function readTimeLeft(key: string, dc: string): Promise<number | undefined> {
+    const path = pathOfKey(key);
     if (path === undefined) {
-        const body = [{ KV: { Verb: 'get-tree', Key: prefix } }];
-        const { value } = await read<Results>(withQuery('/v1/txn', { dc: datacenter }), {
-            method: 'PUT',
-            body,
-            isRead: true,
-        });
-        return (value.Results ?? []).map(({ KV }) => KV);
+        // Only a URL can set a TTL.
+        return Infinity;
     }
-    const { value } = await emptyIfNotFound(
-        read<readonly KeyPair[]>(withQuery(path, { recurse: true, dc: datacenter })),
-    );
-    return value;
+    try {
+        const response = await request(withQuery(path, { raw: true, dc }));
+        await response.arrayBuffer();
+        const expires = response.headers.get('X-Praetor-Expires');
+        // The browser's clock may be wrong.
+        const now = Date.parse(response.headers.get('Date') ?? '') || Date.now();
+        return expires === null ? Infinity : Date.parse(expires) - now;
+    } catch (error) {
+        if (isAbsent(error)) {
+            return undefined;
+        }
+        throw error;
+    }
+}
+
+const PARALLEL_READS = 4;
+
+/** Returns the deadlines of the keys that have a TTL, by the browser's clock. Only a read of a single key has one. */
+export async function readDeadlines(
+    keys: readonly string[],
+    dc: string,
+    onProgress: (done: number, of: number) => void,
+): Promise<Map<string, number>> {
+    const deadlines = new Map<string, number>();
+    const add = async (key: string) => {
+        // A key that has just disappeared may have expired, so it must not become permanent.
+        const left = (await readTimeLeft(key, dc)) ?? 0;
+        left < Infinity && deadlines.set(key, Date.now() + left);
+    };
+    for (let start = 0; start < keys.length; start += PARALLEL_READS) {
+        onProgress(start, keys.length);
+        await Promise.all(keys.slice(start, start + PARALLEL_READS).map(add));
+    }
+    return deadlines;
 }
 
 /** Lists the keys with the given prefix. The index can be used to detect later changes. */
@@ -66,12 +124,12 @@ export async function readLevel(folder: string, datacenter: string): Promise<rea
 }
 
 /** Servers return 404 instead of an empty list. */
-async function emptyIfNotFound<T>(response: Promise<{ value: readonly T[]; index: number }>) {
+async function emptyIfNotFound<T>(response: Promise<ApiResponse<readonly T[]>>): Promise<ApiResponse<readonly T[]>> {
     try {
         return await response;
     } catch (cause) {
-        if (cause instanceof ApiError && cause.status === 404) {
-            return { value: [], index: cause.index };
+        if (isAbsent(cause)) {
+            return { value: [], index: (cause as ApiError).index };
         }
         throw cause;
     }
@@ -86,7 +144,7 @@ export function useLevel(folder: string, datacenter: string): Live<readonly stri
             : withQuery(path, { keys: true, separator: '/', dc: datacenter }),
     );
     return useMemo(() => {
-        if (error?.status === 404) {
+        if (isAbsent(error)) {
             return { value: [], error: undefined };
         }
         return { value: path === undefined && value ? levelOf(value, folder) : value, error };
@@ -95,7 +153,7 @@ export function useLevel(folder: string, datacenter: string): Live<readonly stri
 
 const TTL_REFRESH_MS = 3_000;
 
-/** Watches one key. The error has status 404 if the key does not exist. */
+/** Watches one key. See `isAbsent` for a key that does not exist. */
 export function useKey(key: string | undefined, datacenter: string): Live<KeyPair> {
     const direct = key === undefined ? undefined : pathOfKey(key);
     const isOdd = key !== undefined && direct === undefined;
@@ -110,13 +168,13 @@ export function useKey(key: string | undefined, datacenter: string): Live<KeyPai
     }, [hasTtl, query]);
     const [odd, setOdd] = useState<Live<KeyPair>>(NOTHING);
     useEffect(() => {
-        if (!isOdd || (value === undefined && error?.status !== 404)) {
+        if (!isOdd || (value === undefined && !isAbsent(error))) {
             return undefined;
         }
         // No path can express this key. Something under its prefix has changed, so read the key again.
         let isWanted = true;
         readKeys([key], datacenter)
-            .then((found) => found.get(key) ?? Promise.reject(new ApiError(404, 'Not found.')))
+            .then((found) => found.get(key) ?? Promise.reject(new ApiError(404, 'Not found.', 1)))
             .then(
                 (pair) => isWanted && setOdd({ value: pair, error: undefined }),
                 (cause) => isWanted && setOdd({ value: undefined, error: cause }),
@@ -126,6 +184,9 @@ export function useKey(key: string | undefined, datacenter: string): Live<KeyPai
         };
     }, [isOdd, key, value, error, datacenter]);
     return useMemo(() => {
+        if (isOdd && error && !isAbsent(error)) {
+            return { value: undefined, error };
+        }
         if (isOdd) {
             return odd.value === undefined || odd.value.Key === key ? odd : NOTHING;
         }

@@ -69,9 +69,10 @@ export function Finder(): JSX.Element | null {
 function Box({ onClose }: { onClose: () => void }): JSX.Element {
     const [text, setText] = useState('');
     const [opener] = useState(document.activeElement);
+    const { matches, isSearching, isFiltered, error } = useSearch(text.trim());
     const isAnonymous = useSession() === null && settings.aclsEnabled;
+    const hint = isAnonymous ? ' Log in to search more.' : isFiltered ? ' ACLs may hide some from your token.' : '';
     const [chosen, setChosen] = useState(0);
-    const { matches, isSearching, error } = useSearch(text.trim());
     const datacenter = useDatacenter();
     const go = useNavigate();
     const entries = useMemo<readonly Entry[]>(() => {
@@ -147,9 +148,8 @@ function Box({ onClose }: { onClose: () => void }): JSX.Element {
                     ))}
                 </div>
                 <div class="finder-foot soft row" role="status">
-                    {entries.length === 0 && !isSearching
-                        ? (error ?? `No results.${isAnonymous ? ' Log in to search more.' : ''}`)
-                        : null}
+                    {error}
+                    {entries.length === 0 && !isSearching && !error && `No results.${hint}`}
                     {isSearching ? 'Searching…' : null}
                     <span class="push">
                         <kbd>Enter</kbd> to open, <kbd>Ctrl</kbd> <kbd>Enter</kbd> for a new tab, <kbd>Ctrl</kbd>{' '}

@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
 import { read, withQuery } from '../api/client';
+import { withTimeout } from '../api/poll';
 import { useDatacenter } from '../route/router';
 import type { Match } from './matches';
 
@@ -12,6 +13,8 @@ interface Found {
 interface Search {
     readonly matches: readonly Match[];
     readonly isSearching: boolean;
+    /** Whether the token cannot read everything. */
+    readonly isFiltered: boolean;
     /** Why the search failed. */
     readonly error: string | undefined;
 }
@@ -19,12 +22,14 @@ interface Search {
 /** The debounce delay before searching, in milliseconds. */
 const DEBOUNCE_MS = 150;
 const ENOUGH = 60;
+const TIMEOUT_SECONDS = 30;
 
 /** Searches the whole cluster, following cursors until there are enough results. */
 export function useSearch(text: string): Search {
     const datacenter = useDatacenter();
     const [matches, setMatches] = useState<readonly Match[]>([]);
     const [isSearching, setSearching] = useState(false);
+    const [isFiltered, setFiltered] = useState(false);
     const [error, setError] = useState<string | undefined>(undefined);
     useEffect(() => {
         setError(undefined);
@@ -39,7 +44,13 @@ export function useSearch(text: string): Search {
             let after: string | undefined;
             do {
                 const path = withQuery('/v1/praetor/search', { q: text, dc: datacenter, limit: ENOUGH, after });
-                const { value } = await read<Found>(path, { signal: abort.signal });
+                const response = await withTimeout(
+                    (signal) => read<Found>(path, { signal }),
+                    TIMEOUT_SECONDS,
+                    abort.signal,
+                );
+                const { value } = response;
+                setFiltered(response.isFiltered === true);
                 found.push(...(value.Matches ?? []));
                 setMatches([...found]);
                 after = value.Next || undefined;
@@ -62,5 +73,5 @@ export function useSearch(text: string): Search {
             abort.abort();
         };
     }, [text, datacenter]);
-    return { matches, isSearching, error };
+    return { matches, isSearching, isFiltered, error };
 }

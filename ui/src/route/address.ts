@@ -104,3 +104,14 @@ export function pathInOtherDatacenter(segments: readonly string[], query: string
     const isSamePage = segments.length <= depth;
     return pathOf(...segments.slice(0, depth)) + (isSamePage && query !== '' ? `?${query}` : '');
 }
+
+/** Returns the deepest folder that contains all the keys. */
+export function folderAround(keys: readonly string[]): string {
+    let folder = folderOf(keys[0] ?? '');
+    for (const key of keys) {
+        while (!key.startsWith(folder)) {
+            folder = folderOf(folder.slice(0, -1));
+        }
+    }
+    return folder;
+}

@@ -89,3 +89,11 @@ it.each(cases.split('\n').filter((line) => /^\w/.test(line)))('agrees with kv im
         .flatMap((part, index) => (index % 2 === 0 ? [...bytesOf(part)] : Number.parseInt(part, 16)));
     expect(outcomeOf(Uint8Array.from(bytes), prefix)).toBe(outcome);
 });
+
+it('replaces the exported prefix', () => {
+    const file = new TextEncoder().encode(JSON.stringify(['a/', 'a/x', 'a/b/'].map((key) => ({ key }))));
+    const keys = (prefix: string, replaced: string) => parseExportFile(file, prefix, replaced).map(({ key }) => key);
+    expect(keys('c', 'a')).toEqual(['c/', 'c/x', 'c/b/']);
+    expect(keys('', 'a/')).toEqual(['x', 'b/']);
+    expect(() => keys('c/', 'a/b/')).toThrow('The key "a/" is not under "a/b/".');
+});

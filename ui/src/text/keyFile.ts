@@ -1,4 +1,5 @@
 import type { KeyPair } from '../api/records';
+import { folderAround } from '../route/address';
 import { fromBase64, toBase64 } from './bytes';
 import { decodeFile } from './decodeFile';
 import { findJsonError } from './json';
@@ -15,16 +16,37 @@ export function exportFileOf(pairs: readonly KeyPair[]): string {
     return `${JSON.stringify(entries, null, '\t').replace(/^(\t\t"flags": )"(\d+)"/gm, '$1$2')}\n`;
 }
 
-/** Parses an export file and adds a prefix to its keys, or throws an error that describes the problem. */
-export function parseExportFile(bytes: Uint8Array, prefix = ''): readonly DesiredKey[] {
+function entriesOf(bytes: Uint8Array): readonly DesiredKey[] {
     const entries = parse(decodeFile(bytes)) ?? [];
     if (!Array.isArray(entries)) {
         throw new Error('Expected a JSON array of keys, as written by `kv export`.');
     }
+    return entries.map(parseEntry);
+}
+
+/** Returns the deepest folder that contains all keys of an export file. */
+export const exportedFolderOf = (bytes: Uint8Array) => folderAround(entriesOf(bytes).map(({ key }) => key));
+
+/**
+ * Parses an export file, or throws an error that describes the problem.
+ *
+ * @param prefix the folder to add to each key
+ * @param replaced the folder to remove from each key first
+ */
+export function parseExportFile(bytes: Uint8Array, prefix = '', replaced = ''): readonly DesiredKey[] {
+    const folder = replaced.replace(/[^/]$/, '$&/');
     const desiredKeys = new Map<string, DesiredKey>();
-    entries.map(parseEntry).forEach((entry, index) => {
+    entriesOf(bytes).forEach((entry, index) => {
         const value = canonicalBase64(entry);
-        const key = joinPath(prefix, entry.key);
+        if (!entry.key.startsWith(folder)) {
+            throw new Error(`The key ${JSON.stringify(entry.key)} is not under ${JSON.stringify(folder)}.`);
+        }
+        const isFolderItself = folder !== '' && entry.key === folder;
+        if (isFolderItself && prefix === '' && value === '') {
+            // The root needs no key of its own.
+            return;
+        }
+        const key = joinPath(prefix, isFolderItself && prefix !== '' ? '/' : entry.key.slice(folder.length));
         if (key === '') {
             throw new Error(`Entry ${index + 1} has no key.`);
         }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { KeyPair } from '../api/records';
 import { bytesOf } from './bytes';
-import { type Change, compare, isDenied, readsFor, stepsFor, transactionErrorText } from './keyTransactions';
+import { type Change, compare, isApplied, isDenied, readsFor, stepsFor, transactionErrorText } from './keyTransactions';
 import { seededRandom } from './seededRandom';
 
 const MAX_BYTES = 524_288;
@@ -25,7 +25,7 @@ describe('key changes', () => {
     it('fill transactions up to both limits without exceeding them', () => {
         const next = seededRandom();
         for (let round = 0; round < 4; round++) {
-            // Large values hit the byte limit, and small values hit the operation limit.
+            // Large values hit the byte limit, and small values share one transaction.
             const largest = round % 2 === 0 ? 20 : 140_000;
             const changes = Array.from({ length: 300 }, (_, index): Change => {
                 const change = write(`grün/"${index}"`, Math.floor(next() ** 12 * largest) * 4);
@@ -43,11 +43,11 @@ describe('key changes', () => {
                 }
                 expect(bytesOf(step.body).length).toBe(bytes);
                 expect(bytes).toBeLessThanOrEqual(MAX_BYTES);
-                expect(operations).toBeLessThanOrEqual(128);
+                expect(operations).toBeLessThanOrEqual(10_000);
                 const following = steps[index + 1]?.changes[0];
                 if (following) {
                     const [moreOperations, moreBytes] = costOf([...step.changes, following]);
-                    expect(moreOperations > 128 || moreBytes > MAX_BYTES).toBe(true);
+                    expect(moreOperations > 10_000 || moreBytes > MAX_BYTES).toBe(true);
                 }
             });
         }
@@ -62,6 +62,14 @@ describe('key changes', () => {
     it('keep all digits of flags', () => {
         const [step] = stepsFor([{ write: { key: 'a', value: '', flags: '18446744073709551615', index: 7 } }]);
         expect(step?.body).toBe('[{"KV":{"Verb":"cas","Key":"a","Value":"","Flags":18446744073709551615,"Index":7}}]');
+    });
+
+    it('write a key with a TTL on its own', () => {
+        const expiring = { write: { key: 'b', value: '', flags: 0, index: 0, ttlOf: 'old' } };
+        expect(stepsFor([expiring, write('a', 0), write('c', 0)]).map(({ body }) => body !== undefined)).toEqual([
+            false,
+            true,
+        ]);
     });
 
     it('need no requests when there are none', () => {
@@ -94,6 +102,24 @@ describe('compare', () => {
             [9, 'flag'],
         ]);
         expect(equal).toEqual([{}, {}]);
+    });
+
+    it('tells a permanent key from one with a TTL', () => {
+        const isEqual = (stored: number | undefined, deadline: number | undefined) => {
+            const desired = { key: 'same', value: 'QQ==', flags: 0, ...(deadline && { ttl: { of: 'old', deadline } }) };
+            return compare([desired], existing, new Map(stored ? [['same', stored]] : [])).equal.length === 1;
+        };
+        const now = 1.7e12;
+        expect([isEqual(now, undefined), isEqual(undefined, now), isEqual(now, now + 60_000)]).not.toContain(true);
+        expect(isEqual(now, now + 900)).toBe(true);
+    });
+
+    it('sees a change as applied only if all of it is stored', () => {
+        const written = (key: string, index: number) => ({ write: { key, value: 'QQ==', flags: 0, index } });
+        expect(isApplied([{ ...written('same', 0), remove: from }], existing)).toBe(true);
+        expect(isApplied([{ ...written('same', 0), remove: { key: 'other', index: 9 } }], existing)).toBe(false);
+        expect(isApplied([written('same', 0), written('flag', 0)], existing)).toBe(false);
+        expect(isApplied([written('same', 9)], existing)).toBe(false);
     });
 
     it('removes a moved key even if the target already matches', () => {

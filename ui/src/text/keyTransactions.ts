@@ -6,7 +6,9 @@ import { bytesOf } from './bytes';
  * they were read, and stays within the server limits (spec/http-api.md, section 1.6). Pure.
  */
 
-const MAX_OPERATIONS = 128;
+const MAX_READS = 128;
+/** With the parameter `batch`. */
+const MAX_OPERATIONS = 10_000;
 /** The maximum size of a request body, in bytes. */
 const MAX_BYTES = 524_288;
 
@@ -16,6 +18,8 @@ export interface DesiredKey {
     /** Base64. */
     readonly value: string;
     readonly flags: number | string;
+    /** For a copy of a key with a TTL, that key and its deadline. */
+    readonly ttl?: { readonly of: string; readonly deadline: number };
     /** For a move, the source key to delete. */
     readonly from?: Removal;
 }
@@ -36,6 +40,8 @@ export interface Change {
         readonly flags: number | string;
         /** The ModifyIndex of the key to replace, or 0 if the key must not exist. */
         readonly index: number;
+        /** The key whose remaining TTL it gets. */
+        readonly ttlOf?: string;
     };
     readonly remove?: Removal;
 }
@@ -43,6 +49,7 @@ export interface Change {
 export interface Difference {
     readonly change: Change;
     readonly before: KeyPair;
+    readonly hadTtl: boolean;
 }
 
 /** The desired keys compared with the stored ones. */
@@ -54,20 +61,44 @@ export interface Comparison {
     readonly equal: readonly Change[];
 }
 
-export function compare(desiredKeys: readonly DesiredKey[], existing: ReadonlyMap<string, KeyPair>): Comparison {
+/** A copy's deadline differs by the time that writing it took. */
+const SAME_DEADLINE_MS = 5_000;
+
+function holds(pair: KeyPair | undefined, { value, flags }: Pick<DesiredKey, 'value' | 'flags'>): boolean {
+    return pair !== undefined && (pair.Value ?? '') === value && String(pair.Flags) === String(flags);
+}
+
+/** Whether the stored keys show the result of all the changes. */
+export function isApplied(changes: readonly Change[], stored: ReadonlyMap<string, KeyPair>): boolean {
+    return changes.every(({ write, remove }) => {
+        const pair = write && stored.get(write.key);
+        // With its old index, the key shows nothing about a write that only changes its TTL.
+        const isWritten = !write || (holds(pair, write) && pair?.ModifyIndex !== write.index);
+        return isWritten && !(remove && stored.has(remove.key));
+    });
+}
+
+/** @param deadlines those of the existing keys that have a TTL */
+export function compare(
+    desiredKeys: readonly DesiredKey[],
+    existing: ReadonlyMap<string, KeyPair>,
+    deadlines: ReadonlyMap<string, number> = new Map(),
+): Comparison {
     const added: Change[] = [];
     const differing: Difference[] = [];
     const equal: Change[] = [];
-    for (const { key, value, flags, from } of desiredKeys) {
+    for (const { key, value, flags, ttl, from } of desiredKeys) {
         const before = existing.get(key);
         const remove = from && { remove: from };
-        const change: Change = { write: { key, value, flags, index: before?.ModifyIndex ?? 0 }, ...remove };
+        const index = before?.ModifyIndex ?? 0;
+        const change: Change = { write: { key, value, flags, index, ...(ttl && { ttlOf: ttl.of }) }, ...remove };
+        const hasSameTtl = Math.abs((deadlines.get(key) ?? 0) - (ttl?.deadline ?? 0)) <= SAME_DEADLINE_MS;
         if (before === undefined) {
             added.push(change);
-        } else if ((before.Value ?? '') === value && String(before.Flags) === String(flags)) {
+        } else if (holds(before, { value, flags }) && hasSameTtl) {
             equal.push({ ...remove });
         } else {
-            differing.push({ change, before });
+            differing.push({ change, before, hadTtl: deadlines.has(key) });
         }
     }
     return { added, differing, equal };
@@ -77,8 +108,8 @@ export function compare(desiredKeys: readonly DesiredKey[], existing: ReadonlyMa
 export interface Step {
     readonly changes: readonly Change[];
     /**
-     * The transaction body. Undefined for a single change that is too large for a transaction and must be applied on
-     * its own.
+     * The transaction body. Undefined for a single change that a transaction cannot hold, because of its size or
+     * its TTL.
      */
     readonly body: string | undefined;
 }
@@ -101,7 +132,7 @@ export function stepsFor(changes: readonly Change[]): readonly Step[] {
         const own = operationsOf(change);
         // Each operation is preceded by a comma or bracket, and one more bracket closes the array.
         const ownSize = own.reduce((sum, each) => sum + bytesOf(each).length + 1, 0);
-        if (ownSize + 1 > MAX_BYTES) {
+        if (ownSize + 1 > MAX_BYTES || change.write?.ttlOf !== undefined) {
             close();
             steps.push({ changes: [change], body: undefined });
             continue;
@@ -133,7 +164,7 @@ function operationsOf({ write, remove }: Change): readonly string[] {
 }
 
 /** Returns transaction bodies that read the keys, each within the operation limit. */
-export function readsFor(keys: readonly string[], most = MAX_OPERATIONS): readonly string[] {
+export function readsFor(keys: readonly string[], most = MAX_READS): readonly string[] {
     const bodies: string[] = [];
     for (let start = 0; start < keys.length; start += most) {
         const operations = keys.slice(start, start + most).map((key) => ({ KV: { Verb: 'get-or-empty', Key: key } }));
@@ -159,10 +190,14 @@ export function isDenied(body: string): boolean {
     return operationErrors(body).some((error) => error.startsWith('Permission denied'));
 }
 
+const LISTED_ERRORS = 3;
+
 /** Returns the per-key errors of a failed transaction, or the body unchanged if it has another format. */
 export function transactionErrorText(body: string): string {
     const texts = operationErrors(body).map((error) =>
         error.replace(/^failed to (?:set|delete) key (".*"), index is stale$/s, '$1 was changed by someone else.'),
     );
-    return [...new Set(texts)].join('\n') || body;
+    const distinct = [...new Set(texts)];
+    const rest = distinct.length > LISTED_ERRORS ? [`and ${distinct.length - LISTED_ERRORS} more`] : [];
+    return [...distinct.slice(0, LISTED_ERRORS), ...rest].join('\n') || body;
 }

@@ -6,6 +6,8 @@ import { type Change, diff } from './diff';
 export type Author = 'nobody' | 'theirs' | 'mine' | 'both';
 
 export interface Part {
+    /** Stays the same as long as the part has the same place in the base and the same lines from them. */
+    readonly id: string;
     readonly by: Author;
     readonly theirs: readonly string[];
     readonly mine: readonly string[];
@@ -25,7 +27,7 @@ export function compareVersions(
         const start = Math.min(left.next?.oldStart ?? base.length, right.next?.oldStart ?? base.length);
         if (start > place) {
             const same = base.slice(place, start);
-            parts.push({ by: 'nobody', theirs: same, mine: same });
+            parts.push({ id: `${place}`, by: 'nobody', theirs: same, mine: same });
         }
         if (left.next === undefined && right.next === undefined) {
             break;
@@ -38,7 +40,8 @@ export function compareVersions(
         }
         const theirs = left.taken(start, end);
         const mine = right.taken(start, end);
-        parts.push({ by: isEqual(theirs, mine) ? 'nobody' : authorOf(left, right), theirs, mine });
+        const id = JSON.stringify([start, end, theirs]);
+        parts.push({ id, by: isEqual(theirs, mine) ? 'nobody' : authorOf(left, right), theirs, mine });
         left.close();
         right.close();
         place = end;
@@ -101,7 +104,28 @@ class Side {
     }
 }
 
+/** Compares a property that cannot be merged by lines, such as the flags. */
+export function compareWhole(name: string, base: string, theirs: string, mine: string): Part {
+    const changer = mine === base ? 'theirs' : theirs === base ? 'mine' : 'both';
+    return { id: `${name} ${theirs}`, by: theirs === mine ? 'nobody' : changer, theirs: [theirs], mine: [mine] };
+}
+
+export type Choice = 'theirs' | 'mine';
+
+/** The user's choices by part ID. A position would not do, because another write adds and removes parts. */
+export type Choices = ReadonlyMap<string, Choice>;
+
+/** Preselects the user's side of the conflicts that they are first shown. */
+export function initialChoices(parts: readonly Part[]): Choices {
+    return new Map(parts.filter(({ by }) => by === 'both').map(({ id }) => [id, 'mine']));
+}
+
+/** Returns the side to keep, or undefined for a conflict that is new since the choices were made. */
+export function choiceOf({ id, by }: Part, choices: Choices): Choice | undefined {
+    return choices.get(id) ?? (by === 'both' ? undefined : by === 'theirs' ? 'theirs' : 'mine');
+}
+
 /** Builds the merged text from the side chosen for each part. */
-export function mergedText(parts: readonly Part[], takesTheirs: (part: Part, index: number) => boolean): string {
-    return parts.flatMap((part, index) => (takesTheirs(part, index) ? part.theirs : part.mine)).join('\n');
+export function mergedText(parts: readonly Part[], choose: (part: Part) => Choice | undefined): string {
+    return parts.flatMap((part) => part[choose(part) ?? 'mine']).join('\n');
 }

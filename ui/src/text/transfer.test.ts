@@ -17,6 +17,7 @@ describe('the destination', () => {
         ['a', '', 'Enter a name.'],
         ['a', 'a', 'The new name must be different.'],
         ['a/', 'a/b/', 'The destination cannot be inside the source folder.'],
+        ['a', '/b', 'The name must not begin with a slash.'],
         ['a/', 'ab/', undefined],
         ['a/b/', 'a/', undefined],
     ])('from %j to %j: %s', (from, to, expected) => {

@@ -1,4 +1,5 @@
 import type { KeyPair } from '../api/records';
+import { nameError } from './keyFields';
 import type { DesiredKey } from './keyTransactions';
 
 /** Computes the destinations of copied or moved keys and folders. Pure. */
@@ -22,7 +23,7 @@ export function destinationError(from: string, to: string): string | undefined {
     if (from.endsWith('/') && to.startsWith(from)) {
         return 'The destination cannot be inside the source folder.';
     }
-    return undefined;
+    return nameError(to);
 }
 
 /** Returns the desired state of the keys after the transfer. */
@@ -31,6 +32,7 @@ export function desiredKeysFor(
     from: string,
     to: string,
     isMove: boolean,
+    deadlines: ReadonlyMap<string, number> = new Map(),
 ): readonly DesiredKey[] {
     const targets = new Set(pairs.map(({ Key }) => to + Key.slice(from.length)));
     return pairs.map(({ Key, Value, Flags, ModifyIndex, Session }) => {
@@ -40,7 +42,9 @@ export function desiredKeysFor(
                 `${JSON.stringify(Key)} would be overwritten by another key from the same folder. Use a different destination first.`,
             );
         }
-        const desired = { key: to + Key.slice(from.length), value: Value ?? '', flags: Flags };
+        const deadline = deadlines.get(Key);
+        const ttl = deadline !== undefined && { ttl: { of: Key, deadline } };
+        const desired = { key: to + Key.slice(from.length), value: Value ?? '', flags: Flags, ...ttl };
         const old = { key: Key, index: ModifyIndex, ...(Session && { isLocked: true as const }) };
         return isMove ? { ...desired, from: old } : desired;
     });

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import { withQuery } from '../../api/client';
-import { HISTORY, type HistoryRecord, isOfSync, type Selection } from '../../api/history';
+import { HISTORY, type HistoryRecord, type Selection } from '../../api/history';
 import { collapseRepeats } from '../../api/repeats';
 import { useHistory } from '../../api/useHistory';
 import { FormError } from '../../part/FormError';
@@ -19,8 +19,8 @@ import { type Entry, foldChecks } from './foldChecks';
 import './HistoryList.css';
 import { RecordRow, type RollbackTarget } from './RecordRow';
 import { RollbackDialog } from './RollbackDialog';
-import { SyncRow } from './SyncRow';
-import { foldSyncs, LISTED_KEYS } from './syncs';
+import { WriteRow } from './WriteRow';
+import { foldWrites, LISTED_KEYS } from './writes';
 
 interface HistoryListProps {
     readonly selection: Selection;
@@ -46,8 +46,8 @@ const FILTERED_PAGE_SIZE = 500;
 
 const DAY = new Intl.DateTimeFormat(undefined, { dateStyle: 'full' });
 
-/** The statuses of an agent without the route, of a time that the journal does not cover, and of older servers. */
-const UNAVAILABLE = [404, 410, 501];
+/** The statuses of a time that the journal does not cover, and of Consul's servers. */
+const UNAVAILABLE = [410, 501];
 
 /** The history of the selected objects by day, newest first. */
 export function HistoryList(props: HistoryListProps): JSX.Element {
@@ -77,10 +77,10 @@ export function HistoryList(props: HistoryListProps): JSX.Element {
     // biome-ignore lint/correctness/useExhaustiveDependencies: the elements depend on the folder
     const rows = useMemo(() => new WeakMap<HistoryRecord, JSX.Element>(), [folder]);
     const rowOf = ({ record, folded }: Entry) => {
-        if (isOfSync(record) && folded.length > 0) {
+        if (record.Kind === 'key' && folded.length > 0) {
             const isPartial = folded.length + 1 >= LISTED_KEYS || (hasOlder && shown?.at(-1)?.Index === record.Index);
-            const row = { record, folded, folder, isPartial, onRollBack: setRollback };
-            return <SyncRow key={record.Index} {...row} />;
+            const row = { record, folded, isPartial, onRollBack: setRollback };
+            return <WriteRow key={record.Index} {...row} />;
         }
         const cached = rows.get(record);
         const row =
@@ -124,7 +124,7 @@ export function HistoryList(props: HistoryListProps): JSX.Element {
                 <section key={day}>
                     <h2 class="history-day soft">{day}</h2>
                     <ol class="card" aria-label={`History of ${day}`}>
-                        {(collapses ? foldSyncs(foldChecks(records)) : foldChecks(records)).map(rowOf)}
+                        {(collapses ? foldWrites(foldChecks(records)) : foldChecks(records)).map(rowOf)}
                     </ol>
                 </section>
             ))}

@@ -19,6 +19,8 @@ import { trialOf } from './trials';
 /** A request to restore the selected objects to their state before a record. */
 export interface RollbackTarget {
     readonly selection: Selection;
+    /** Further objects, which are restored afterwards. */
+    readonly others?: readonly Selection[];
     readonly record: HistoryRecord;
 }
 
@@ -28,7 +30,7 @@ export interface RecordRowProps {
     readonly folded?: readonly HistoryRecord[];
     /** A folder that can be rolled back as a whole. */
     readonly folder: string | undefined;
-    /** Set within the row of a sync, which already shows the message. */
+    /** Set within the row of a write, which already shows the message. */
     readonly isNested?: boolean;
     readonly onRollBack: (target: RollbackTarget) => void;
 }

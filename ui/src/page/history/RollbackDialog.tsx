@@ -1,7 +1,16 @@
 import type { JSX } from 'preact';
-import { useState } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import { ApiError, withQuery } from '../../api/client';
-import { HISTORY, type HistoryRecord, isTemporary, rollBack } from '../../api/history';
+import {
+    HISTORY,
+    type HistoryPage,
+    type HistoryRecord,
+    isTemporary,
+    readDiff,
+    rollBack,
+    type Selection,
+} from '../../api/history';
+import { mayHaveApplied, Unconfirmed } from '../../api/keyChanges';
 import { useHistory } from '../../api/useHistory';
 import { Dialog } from '../../part/dialogs';
 import { FormError } from '../../part/FormError';
@@ -10,6 +19,7 @@ import { Loading } from '../../part/Problem';
 import { useSubmit } from '../../part/useSubmit';
 import { Visible } from '../../part/Visible';
 import { useDatacenter } from '../../route/router';
+import { useSession } from '../../session/useSession';
 import { counted } from '../../text/numbers';
 import { clockTime } from '../../text/time';
 import { visible } from '../../text/visible';
@@ -25,87 +35,149 @@ interface RollbackProps {
 /** Previews a rollback and applies it only if nothing has changed since the preview. */
 export function RollbackDialog({ target, onClose }: RollbackProps): JSX.Element {
     const [attempt, setAttempt] = useState(0);
-    const { name, prefix } = target.selection;
+    const selections = [target.selection, ...(target.others ?? [])];
+    const names = selections.map(({ name, prefix }) => visible(name ?? prefix ?? '')).join(' and ');
+    const token = useSession()?.accessor;
     return (
-        <Dialog title={`Roll back ${visible(name ?? prefix ?? '')}`} onClose={onClose} wide>
+        <Dialog title={`Roll back ${names}`} onClose={onClose} wide>
             <p>
-                This undoes the change of {clockTime(target.record.Time)} and all later ones. History records the
-                rollback, so you can undo it too.
+                This undoes the change of {clockTime(target.record.Time)} and all later changes there. History records
+                the rollback, so you can undo it too.
             </p>
-            <Preview key={attempt} target={target} onClose={onClose} onReload={() => setAttempt(attempt + 1)} />
+            <Preview
+                key={`${attempt} ${token}`}
+                selections={selections}
+                to={target.record.Index - 1}
+                onClose={onClose}
+                onReload={() => setAttempt(attempt + 1)}
+            />
         </Dialog>
     );
 }
 
-function Preview({
-    target: { selection, record },
-    onClose,
-    onReload,
-}: RollbackProps & { onReload: () => void }): JSX.Element {
+interface PreviewProps {
+    readonly selections: readonly Selection[];
+    /** The index to return to. */
+    readonly to: number;
+    readonly onClose: () => void;
+    readonly onReload: () => void;
+}
+
+const PAGE_SIZE = 1_000;
+
+const countOf = (page: HistoryPage | undefined) => page?.records.filter((each) => !isTemporary(each)).length ?? 0;
+
+/** Rolls back one selection, and returns the number of changed objects. */
+async function undo(selection: Selection, to: number, preview: HistoryPage, dc: string): Promise<number> {
+    try {
+        return await rollBack(selection, to, preview.index, dc);
+    } catch (error) {
+        // Without a response, or after a conflict with its own repeat, the rollback succeeded if nothing is left to undo.
+        if (mayHaveApplied(error) || isConflict(error)) {
+            const left = await readDiff(selection, to, dc).catch(() => undefined);
+            if (left && left.next === undefined && countOf(left) === 0) {
+                return countOf(preview);
+            }
+        }
+        throw mayHaveApplied(error) ? new Unconfirmed(error as ApiError) : error;
+    }
+}
+
+const isConflict = (error: unknown) => error instanceof ApiError && error.status === 409;
+
+function Preview({ selections, to, onClose, onReload }: PreviewProps): JSX.Element {
     const dc = useDatacenter();
-    const to = record.Index - 1;
-    const {
-        value: preview,
-        error,
-        loadOlder,
-    } = useHistory(withQuery(HISTORY, { ...selection, diff: true, since: to, dc }), false);
+    const [pages, setPages] = useState(() => selections.map((): HistoryPage | undefined => undefined));
+    const [done, setDone] = useState(0);
     const submission = useSubmit();
-    const objects = (count: number) => (selection.kind === 'key' ? counted(count, 'key') : 'the config entry');
-    const apply = async (cas: number) => {
-        notify(`Rolled back ${objects(await rollBack(selection, to, cas, dc))}.`);
+    const objects = (count: number) => (selections[0]?.kind === 'key' ? counted(count, 'key') : 'the config entry');
+    const apply = async () => {
+        let changed = 0;
+        for (const [position, selection] of selections.entries()) {
+            const page = pages[position];
+            changed += page && countOf(page) > 0 ? await undo(selection, to, page, dc) : 0;
+            setDone(changed);
+        }
+        notify(`Rolled back ${objects(changed)}.`);
         onClose();
     };
-    const isConflict = submission.error instanceof ApiError && submission.error.status === 409;
-    const listed = preview?.records.length ?? 0;
-    const count = preview?.records.filter((each) => !isTemporary(each)).length ?? 0;
+    const isOutdated =
+        submission.error !== undefined &&
+        (done > 0 || isConflict(submission.error) || submission.error instanceof Unconfirmed);
+    const isLoaded = !pages.includes(undefined);
+    const count = pages.reduce((sum, page) => sum + countOf(page), 0);
     return (
         <>
-            {preview === undefined && !error && <Loading />}
-            {preview && listed === 0 && (
+            {isLoaded && pages.every((page) => page?.records.length === 0) && (
                 <p>There is nothing to roll back: the recorded content is the same as it was then.</p>
             )}
-            {preview?.excluded?.map((prefix) => (
+            <div class="rollback-changes stack">
+                {selections.map((selection, position) => (
+                    <Changes
+                        key={position}
+                        path={withQuery(HISTORY, { ...selection, diff: true, since: to, limit: PAGE_SIZE, dc })}
+                        onPage={(page) => setPages((old) => old.with(position, page))}
+                    />
+                ))}
+            </div>
+            {isOutdated && done > 0 && <p role="status">Rolled back {objects(done)} before this error.</p>}
+            <FormError error={submission.error} />
+            <footer class="row dialog-foot">
+                <button type="button" class="button" onClick={onClose}>
+                    Cancel
+                </button>
+                {isOutdated && (
+                    <button type="button" class="button main" onClick={onReload}>
+                        Reload preview
+                    </button>
+                )}
+                {isLoaded && count > 0 && !isOutdated && (
+                    <button
+                        type="button"
+                        class="button main danger"
+                        disabled={submission.isBusy}
+                        onClick={() => void submission.run(apply)}
+                    >
+                        Roll back {pages.some((page) => page?.next !== undefined) && 'more than '}
+                        {objects(count)}
+                    </button>
+                )}
+            </footer>
+        </>
+    );
+}
+
+/** Lists what rolling back one selection would change. */
+function Changes({ path, onPage }: { path: string; onPage: (page: HistoryPage | undefined) => void }): JSX.Element {
+    const { value: page, error, loadOlder } = useHistory(path, false);
+    const paging = useSubmit();
+    // biome-ignore lint/correctness/useExhaustiveDependencies: the callback is new in every render
+    useEffect(() => onPage(page), [page]);
+    const listed = page?.records.length ?? 0;
+    return (
+        <>
+            {page === undefined && !error && <Loading />}
+            {page?.excluded?.map((prefix) => (
                 <p key={prefix}>
                     <Visible text={prefix} /> will be skipped: it is excluded from history, so only a snapshot can
                     restore it.
                 </p>
             ))}
-            {preview && listed > 0 && (
+            {page && listed > 0 && (
                 <div class="compared card">
-                    {preview.records.map((each) => (
+                    {page.records.map((each) => (
                         <Undo key={keyOf(each)} record={each} isInitiallyOpen={listed <= 3 && !isTemporary(each)} />
                     ))}
-                    {preview.next !== undefined && loadOlder && (
+                    {page.next !== undefined && loadOlder && (
                         <p>
-                            <button type="button" class="button small" onClick={() => void submission.run(loadOlder)}>
+                            <button type="button" class="button small" onClick={() => void paging.run(loadOlder)}>
                                 Show more
                             </button>
                         </p>
                     )}
                 </div>
             )}
-            <FormError error={error ?? submission.error} />
-            <footer class="row dialog-foot">
-                <button type="button" class="button" onClick={onClose}>
-                    Cancel
-                </button>
-                {isConflict && (
-                    <button type="button" class="button main" onClick={onReload}>
-                        Reload preview
-                    </button>
-                )}
-                {preview && count > 0 && !isConflict && (
-                    <button
-                        type="button"
-                        class="button main danger"
-                        disabled={submission.isBusy}
-                        onClick={() => void submission.run(() => apply(preview.index))}
-                    >
-                        Roll back {preview.next !== undefined && 'more than '}
-                        {objects(count)}
-                    </button>
-                )}
-            </footer>
+            <FormError error={error ?? paging.error} />
         </>
     );
 }

@@ -4,7 +4,7 @@ import type { HistoryRecord } from '../../api/history';
 import { collapseRepeats } from '../../api/repeats';
 import { digestOf } from './digest';
 
-/** A journal whose server collapses nothing, as earlier releases do. */
+/** A journal whose server collapses nothing. */
 function journal(filter = '') {
     const records: HistoryRecord[] = [];
     const state = { now: 0, requests: 0 };

@@ -1,10 +1,10 @@
 import type { Digest } from '../../api/HistoryFeed';
-import type { HistoryRecord } from '../../api/history';
+import { type HistoryRecord, isOfSync } from '../../api/history';
 import { collapseRepeats, trimRepeats } from '../../api/repeats';
 import { filterOf, type Properties } from '../../text/match';
-import { authorOf, instanceOf, labelOf, subjectOf } from './describe';
-import { foldSyncs, indexBelowLongSync, LISTED_KEYS } from './syncs';
+import { actionOf, authorOf, field, instanceOf, isOfHealth, labelOf, subjectOf } from './describe';
 import { trialOf } from './trials';
+import { foldWrites, indexBelowLongWrite, LISTED_KEYS } from './writes';
 
 /** The properties that a history filter searches. */
 const propertiesOf = (record: HistoryRecord, own: string | undefined): Properties => {
@@ -20,6 +20,11 @@ const propertiesOf = (record: HistoryRecord, own: string | undefined): Propertie
         ],
         node: [record.Node, ...Canaries.map((each) => each.Node)],
         kind: [record.Kind, labelOf(record)],
+        action: [
+            actionOf(record, own),
+            isOfSync(record) ? 'synced' : '',
+            ...(isOfHealth(record) ? [record.Before, record.After].map((version) => field(version, 'Status')) : []),
+        ],
         author: [authorOf(record, own), record.Author.AccessorID, record.Author.Address],
         message: [record.Author.Message ?? ''],
     };
@@ -28,13 +33,13 @@ const propertiesOf = (record: HistoryRecord, own: string | undefined): Propertie
 interface DigestOptions {
     /** The accessor ID of the user's token. */
     readonly own?: string | undefined;
-    /** How many records of a sync are enough. */
+    /** How many records of a write are enough. */
     readonly listedKeys?: number;
     /** Selects the records that the servers cannot. */
     readonly only?: ((record: HistoryRecord) => boolean) | undefined;
 }
 
-/** Keeps the records that match a filter and, if the list collapses, only a few of each series or sync. Pure. */
+/** Keeps the records that match a filter and, if the list collapses, only a few of each series or write. Pure. */
 export function digestOf(filter: string, collapses: boolean, wantedRows: number, options: DigestOptions = {}): Digest {
     const { own, listedKeys = LISTED_KEYS, only } = options;
     const matches = filterOf(filter);
@@ -45,9 +50,9 @@ export function digestOf(filter: string, collapses: boolean, wantedRows: number,
             return collapses ? trimRepeats(kept) : kept;
         },
         rowsIn: (records) =>
-            (collapses ? foldSyncs(collapseRepeats(records).map((record) => ({ record, folded: [] }))) : records)
+            (collapses ? foldWrites(collapseRepeats(records).map((record) => ({ record, folded: [] }))) : records)
                 .length,
         wantedRows,
-        skipTo: (records) => (collapses && filter === '' ? indexBelowLongSync(records, listedKeys) : undefined),
+        skipTo: (records) => (collapses && filter === '' ? indexBelowLongWrite(records, listedKeys) : undefined),
     };
 }

@@ -3,6 +3,7 @@ import { useState } from 'preact/hooks';
 import { ValueDiff } from '../../part/code/MaskedDiff';
 import { Visible } from '../../part/Visible';
 import type { Comparison, Difference } from '../../text/keyTransactions';
+import { counted } from '../../text/numbers';
 
 interface ComparisonViewProps {
     readonly comparison: Comparison;
@@ -18,6 +19,8 @@ const SIDES = ['Stored', 'New'] as const;
 /** Shows which keys are new, which would be overwritten and which are unchanged. */
 export function ComparisonView({ comparison, overwrites, onOverwrite }: ComparisonViewProps): JSX.Element {
     const { added, differing, equal } = comparison;
+    const locked = differing.filter(({ before }) => before.Session).length;
+    const permanent = differing.filter(({ hadTtl, change }) => hadTtl && change.write?.ttlOf === undefined).length;
     const others =
         differing.length === 1
             ? 'the key that differs'
@@ -33,7 +36,7 @@ export function ComparisonView({ comparison, overwrites, onOverwrite }: Comparis
                 )}
                 {differing.length > 0 && (
                     <details open>
-                        <summary>{differing.length.toLocaleString('en')} with a different value</summary>
+                        <summary>{differing.length.toLocaleString('en')} with a different value, flags or TTL</summary>
                         <ul>
                             {differing.slice(0, MAX_ITEMS).map((difference) => (
                                 <DifferenceView key={difference.before.Key} difference={difference} />
@@ -57,6 +60,10 @@ export function ComparisonView({ comparison, overwrites, onOverwrite }: Comparis
                     Overwrite {others}
                 </label>
             )}
+            {locked > 0 && (
+                <p class="partial">Overwriting changes {counted(locked, 'locked key')}, without releasing the lock.</p>
+            )}
+            {permanent > 0 && <p class="partial">Overwriting removes the TTL of {counted(permanent, 'key')}.</p>}
         </>
     );
 }
@@ -78,13 +85,14 @@ function Names({ of }: { of: readonly string[] }): JSX.Element {
 
 /** A key that would be overwritten. Expands to show the diff. */
 function DifferenceView({ difference }: { difference: Difference }): JSX.Element {
-    const { before, change } = difference;
+    const { before, change, hadTtl } = difference;
     const [isOpen, setOpen] = useState(false);
     return (
         <li>
             <details onToggle={(event) => setOpen(event.currentTarget.open)}>
                 <summary>
-                    <Visible text={before.Key} />
+                    <Visible text={before.Key} /> {before.Session && <span class="tag">locked</span>}{' '}
+                    {hadTtl && <span class="tag">TTL</span>}
                 </summary>
                 {isOpen && (
                     <ValueDiff

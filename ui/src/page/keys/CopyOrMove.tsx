@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { useId, useState } from 'preact/hooks';
-import { readKeys, readTree } from '../../api/keys';
+import { readDeadlines, readKeys, readTree } from '../../api/keys';
 import { Action } from '../../part/Action';
 import { Dialog } from '../../part/dialogs';
 import { Visible } from '../../part/Visible';
@@ -10,6 +10,7 @@ import { toWrite } from '../../session/permissions';
 import { desiredKeysFor, destinationError, targetOf } from '../../text/transfer';
 import { visible } from '../../text/visible';
 import { TransferDialog } from './TransferDialog';
+import type { Source } from './useTransfer';
 
 interface CopyOrMoveProps {
     /** A key, or a folder with its trailing slash. */
@@ -30,17 +31,23 @@ export function CopyOrMove({ from, isMove, onClose }: CopyOrMoveProps): JSX.Elem
     const isFolder = from.endsWith('/');
     const title = `${isMove ? 'Rename or move' : 'Duplicate'} ${visible(from)}`;
     if (to !== undefined) {
-        const read = async () => {
-            const pairs = isFolder
+        const read: Source = async (onProgress) => {
+            const { pairs, warning } = isFolder
                 ? await readTree(from, datacenter)
-                : [...(await readKeys([from], datacenter)).values()];
-            return desiredKeysFor(pairs, from, to, isMove);
+                : { pairs: [...(await readKeys([from], datacenter)).values()], warning: undefined };
+            const deadlines = await readDeadlines(
+                pairs.map(({ Key }) => Key),
+                datacenter,
+                onProgress,
+            );
+            return { keys: desiredKeysFor(pairs, from, to, isMove, deadlines), warning };
         };
         return (
             <TransferDialog
                 title={`${title} to ${visible(to)}`}
                 verbs={isMove ? ['Move', 'Moved'] : ['Duplicate', 'Duplicated']}
                 read={read}
+                onBack={() => setTo(undefined)}
                 onClose={onClose}
                 onDone={() => {
                     onClose();
@@ -71,7 +78,7 @@ export function CopyOrMove({ from, isMove, onClose }: CopyOrMoveProps): JSX.Elem
                         value={typed}
                         onInput={(event) => setTyped(event.currentTarget.value)}
                     />
-                    <span id={hint} class="hint">
+                    <span id={hint} class={reason && typed !== from ? 'hint invalid' : 'hint'}>
                         {reason && typed !== from ? (
                             reason
                         ) : (

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import { useEffect, useRef } from 'preact/hooks';
+import { useEffect, useId, useRef } from 'preact/hooks';
 import { CodeEditor } from '../../part/code/CodeEditor';
 import { goTo } from '../../part/code/goTo';
 import { Hex } from '../../part/code/Hex';
@@ -10,6 +10,7 @@ import { attempt } from '../../part/notices';
 import { sizeText } from '../../text/bytes';
 import { contentOf, hasMixedLineEnds } from '../../text/content';
 import { findJsonError, formatJson } from '../../text/json';
+import { flagsError } from '../../text/keyFields';
 import type { Format } from '../../text/languages';
 import './DraftEditor.css';
 import { FormatChoice } from './FormatChoice';
@@ -29,6 +30,8 @@ interface DraftEditorProps {
 export function DraftEditor({ draft, format, syntax, onFormat, takesFocus = true }: DraftEditorProps): JSX.Element {
     const { text, content, flags, setText, setFlags, setContent } = draft;
     const { problem, isCurrent } = syntax;
+    const flagsProblem = flagsError(flags);
+    const flagsProblemId = useId();
     const element = useRef<HTMLDivElement>(null);
     useEffect(() => {
         const lines = element.current?.querySelector('.code-lines');
@@ -56,11 +59,18 @@ export function DraftEditor({ draft, format, syntax, onFormat, takesFocus = true
                     <input
                         class="input mono"
                         inputMode="numeric"
-                        pattern="\d{1,20}"
+                        aria-invalid={flagsProblem !== undefined}
+                        aria-describedby={flagsProblem && flagsProblemId}
+                        size={Math.min(21, Math.max(5, flags.length + 1))}
                         value={flags}
                         onInput={(event) => setFlags(event.currentTarget.value)}
                     />
                 </label>
+                {flagsProblem && (
+                    <p id={flagsProblemId} class="draft-flags-error" role="alert">
+                        {flagsProblem}
+                    </p>
+                )}
             </div>
             {text === undefined ? (
                 <Hex bytes={content.original} />
@@ -95,6 +105,15 @@ export function DraftEditor({ draft, format, syntax, onFormat, takesFocus = true
             </footer>
         </div>
     );
+}
+
+/** Moves the focus to the Flags field if it is invalid. Returns whether it is. */
+export function rejectsFlags({ flags }: Draft): boolean {
+    const isInvalid = flagsError(flags) !== undefined;
+    if (isInvalid) {
+        document.querySelector<HTMLElement>('.draft-flags input')?.focus();
+    }
+    return isInvalid;
 }
 
 function FileButton({ onFile }: { onFile: (bytes: Uint8Array<ArrayBuffer>) => void }): JSX.Element {

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { useKey } from '../../api/keys';
+import { isAbsent, useKey } from '../../api/keys';
 import type { KeyPair } from '../../api/records';
 import { Page } from '../../part/Page';
 import { Empty, Loading, Problem } from '../../part/Problem';
@@ -13,20 +13,20 @@ import { KeyEditor } from './KeyEditor';
 export function EditKey({ name }: { name: string }): JSX.Element {
     const { value, error, expires } = useKey(name, useDatacenter());
     const [known, setKnown] = useState<KeyPair | undefined>(undefined);
-    if (value !== undefined && known === undefined) {
+    if (value !== undefined && value !== known) {
         setKnown(value);
     }
     if (known !== undefined) {
-        return <KeyEditor name={name} stored={value ?? known} expires={expires} isDeleted={error?.status === 404} />;
+        return <KeyEditor name={name} stored={value ?? known} expires={expires} isDeleted={isAbsent(error)} />;
     }
     return (
         <Page title={name.slice(folderOf(name).length)} above={<Crumbs of={name} />}>
-            {error?.status === 404 && (
+            {isAbsent(error) && (
                 <Empty title="Key not found">
                     <Link to={keyPath({ action: 'folder', key: folderOf(name) })}>Go to its folder</Link>
                 </Empty>
             )}
-            {error && error.status !== 404 && <Problem error={error} />}
+            {error && !isAbsent(error) && <Problem error={error} />}
             {!error && <Loading />}
         </Page>
     );

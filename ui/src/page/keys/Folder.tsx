@@ -19,7 +19,7 @@ import { Level } from './Level';
 import { NoKeys } from './NoKeys';
 import { SearchResults } from './SearchResults';
 import { Tree } from './Tree';
-import { type KeySearch, useKeySearch } from './useKeySearch';
+import { useKeySearch } from './useKeySearch';
 
 /** A folder of keys, with tabs for its contents and its history. */
 export function Folder({ folder }: { folder: string }): JSX.Element {
@@ -63,10 +63,11 @@ function Contents({ folder }: { folder: string }): JSX.Element {
     const [view, setView] = useParameter('view');
     const showsList = !isNarrow || (selected === '' && search === undefined && view !== 'values');
     const showsPane = !isNarrow || !showsList;
+    const hasKeys = shown !== undefined && level !== undefined && level.length > 0;
     return (
         <>
             {(showsList || selected === '') && (
-                <Search hint="names and values" shown={shown?.length ?? 0} total={level?.length ?? 0}>
+                <Search hint="names and values" shown={shown?.length ?? 0} {...(level && { total: level.length })}>
                     {isNarrow && search === undefined && (
                         <button
                             type="button"
@@ -81,32 +82,18 @@ function Contents({ folder }: { folder: string }): JSX.Element {
             )}
             {error && <Problem error={error} />}
             {level === undefined && !error && <Loading />}
-            {level?.length === 0 && selected === '' && <NoKeys folder={folder} />}
-            {shown !== undefined && level !== undefined && (level.length > 0 || selected !== '') && (
-                <div class={level.length > 0 ? 'keys' : undefined}>
-                    {level.length > 0 && <Tree folder={folder} level={level} />}
-                    {showsList && level.length > 0 && <Level folder={folder} keys={shown} selected={selected} />}
-                    {showsPane && <Pane folder={folder} keys={shown} selected={selected} search={search} />}
-                </div>
-            )}
+            {level?.length === 0 && selected === '' && !search && <NoKeys folder={folder} />}
+            <div class={hasKeys ? 'keys' : undefined}>
+                {hasKeys && <Tree folder={folder} level={level} />}
+                {hasKeys && showsList && <Level folder={folder} keys={shown} selected={selected} />}
+                {showsPane && (
+                    <div class="keys-pane stack">
+                        {search && <SearchResults search={search} />}
+                        {selected !== '' && (level || !error) && <KeyPanel key={selected} name={selected} />}
+                        {hasKeys && selected === '' && !search && <FolderValues keys={shown} folder={folder} />}
+                    </div>
+                )}
+            </div>
         </>
     );
-}
-
-interface PaneProps {
-    readonly folder: string;
-    readonly keys: readonly string[];
-    readonly selected: string;
-    readonly search: KeySearch | undefined;
-}
-
-/**
- * The pane next to the list. Shows the selected value, the global search results or all values, in that order of
- * priority.
- */
-function Pane({ folder, keys, selected, search }: PaneProps): JSX.Element {
-    if (selected !== '') {
-        return <KeyPanel key={selected} name={selected} />;
-    }
-    return search ? <SearchResults search={search} /> : <FolderValues keys={keys} folder={folder} />;
 }

@@ -2,6 +2,7 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { readTree } from '../../api/keys';
 import { Action } from '../../part/Action';
+import { confirm } from '../../part/dialogs';
 import { Icon } from '../../part/Icon';
 import { Menu, type MenuItem } from '../../part/Menu';
 import { attempt } from '../../part/notices';
@@ -9,6 +10,7 @@ import { folderOf, keyPath } from '../../route/address';
 import { useDatacenter, useNavigate } from '../../route/router';
 import { toWriteAny, toWriteFolder } from '../../session/permissions';
 import { exportFileOf } from '../../text/keyFile';
+import { counted } from '../../text/numbers';
 import { CopyOrMove } from './CopyOrMove';
 import { download, fileName } from './download';
 import { ImportKeys } from './ImportKeys';
@@ -19,7 +21,17 @@ export function FolderActions({ folder }: { folder: string }): JSX.Element {
     const go = useNavigate();
     const [dialog, setDialog] = useState<'copy' | 'move' | 'import' | undefined>(undefined);
     const close = () => setDialog(undefined);
-    const save = async () => download(`${fileName(folder)}.json`, exportFileOf(await readTree(folder, datacenter)));
+    const save = async () => {
+        const { pairs, warning } = await readTree(folder, datacenter);
+        const partial = {
+            title: 'Export only the keys that you can read?',
+            text: `${warning} Do not use this export as a backup.`,
+            action: `Export ${counted(pairs.length, 'key')}`,
+        };
+        if (warning === undefined || (await confirm(partial))) {
+            download(`${fileName(folder)}.json`, exportFileOf(pairs));
+        }
+    };
     const remove = async () => {
         if (await removeFolder(folder, datacenter)) {
             go(keyPath({ action: 'folder', key: folderOf(folder.slice(0, -1)) }));
@@ -52,7 +64,7 @@ export function FolderActions({ folder }: { folder: string }): JSX.Element {
             {(dialog === 'copy' || dialog === 'move') && (
                 <CopyOrMove from={folder} isMove={dialog === 'move'} onClose={close} />
             )}
-            {dialog === 'import' && <ImportKeys folder={folder} onClose={close} />}
+            {dialog === 'import' && <ImportKeys onClose={close} />}
         </>
     );
 }

@@ -2,9 +2,10 @@ import type { JSX } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { ApiError } from '../../api/client';
 import { readKeys } from '../../api/keys';
+import { pause } from '../../api/poll';
 import type { KeyPair } from '../../api/records';
 import { CodeView } from '../../part/code/CodeView';
-import { Problem } from '../../part/Problem';
+import { Loading, Problem } from '../../part/Problem';
 import { Reveal } from '../../part/Reveal';
 import { Visible } from '../../part/Visible';
 import { valuePath } from '../../route/address';
@@ -22,6 +23,7 @@ interface FolderValuesProps {
 
 /** The number of values loaded per batch. */
 const BATCH_SIZE = 40;
+const RETRY_MS = 3_000;
 /** The maximum number of lines and characters in a preview. */
 const LINES = 12;
 const CHARACTERS = 600;
@@ -33,27 +35,29 @@ export function FolderValues({ folder, keys }: FolderValuesProps): JSX.Element {
     const [pairs, setPairs] = useState<ReadonlyMap<string, KeyPair> | undefined>(undefined);
     const [error, setError] = useState<ApiError | undefined>(undefined);
     useEffect(() => {
-        let isWanted = true;
+        const end = new AbortController();
         const wanted = keysIn(keys, folder).slice(0, most);
-        readKeys(wanted, datacenter).then(
-            (found) => {
-                if (isWanted) {
-                    setPairs(found);
-                    setError(undefined);
+        const load = async () => {
+            while (!end.signal.aborted) {
+                try {
+                    setPairs(await readKeys(wanted, datacenter, { signal: end.signal }));
+                    return setError(undefined);
+                } catch (cause) {
+                    end.signal.aborted || setError(cause as ApiError);
+                    await pause(RETRY_MS, end.signal);
                 }
-            },
-            (cause: ApiError) => isWanted && setError(cause),
-        );
-        return () => {
-            isWanted = false;
+            }
         };
+        void load();
+        return () => end.abort();
     }, [keys, folder, most, datacenter]);
     const all = keysIn(keys, folder);
     const shown = all.slice(0, most);
     return (
         <section class="values" aria-label="Values of all keys in this folder">
             {error && <Problem error={error} />}
-            {all.length === 0 && <p class="soft">This folder contains only subfolders.</p>}
+            {pairs === undefined && !error && <Loading />}
+            {all.length === 0 && keys.length > 0 && <p class="soft">Only subfolders are listed.</p>}
             {shown.map((key) => {
                 const pair = pairs?.get(key);
                 return pair && <Preview key={key} folder={folder} pair={pair} />;

@@ -13,11 +13,10 @@ import { useUnsaved } from '../../part/useUnsaved';
 import { folderOf, valuePath } from '../../route/address';
 import { Link, useDatacenter, useNavigate } from '../../route/router';
 import { toWrite } from '../../session/permissions';
-import { toBase64 } from '../../text/bytes';
 import { KeyReports } from '../reports/KeyReports';
 import { ConcurrentChange } from './ConcurrentChange';
 import { Crumbs } from './Crumbs';
-import { DraftEditor } from './DraftEditor';
+import { DraftEditor, rejectsFlags } from './DraftEditor';
 import { Lock } from './Lock';
 import { Merge } from './Merge';
 import { isRejection, Rejection } from './Rejection';
@@ -41,7 +40,7 @@ export function KeyEditor({ name, stored, isDeleted, expires }: KeyEditorProps):
     const datacenter = useDatacenter();
     const go = useNavigate();
     const draft = useDraft(stored);
-    const { base, before, flags, isChanged, resetTo } = draft;
+    const { base, before, flags, isChanged } = draft;
     const [format, chooseFormat] = useFormat(name, before.text ?? '');
     const syntax = useSyntaxCheck(name, format, draft);
     const lastChange = useLastChange(stored, datacenter);
@@ -50,11 +49,15 @@ export function KeyEditor({ name, stored, isDeleted, expires }: KeyEditorProps):
     const [rejection, setRejection] = useState<ApiError | undefined>(undefined);
     const [hasSaved, setHasSaved] = useState(false);
     const checking = useRef<AbortController | undefined>(undefined);
+    const isWriting = useRef(false);
     const release = useUnsaved(isChanged);
     // A new version that arrives while saving is our own write.
     const theirs = isSaving ? undefined : draft.theirs;
 
     const review = () => {
+        if (rejectsFlags(draft)) {
+            return;
+        }
         if (theirs) {
             setStep('merge');
         } else if (isChanged || isDeleted) {
@@ -65,17 +68,19 @@ export function KeyEditor({ name, stored, isDeleted, expires }: KeyEditorProps):
         }
     };
     const write = async (staysHere: boolean) => {
-        const value = toBase64(draft.bytes());
+        if (isWriting.current) {
+            return;
+        }
+        isWriting.current = true;
+        const value = draft.send();
         const index = isDeleted ? 0 : (base?.ModifyIndex ?? 0);
         setSaving(true);
         setRejection(undefined);
         try {
             await changeKey({ write: { key: name, value, flags, index } }, datacenter);
-            const pair = (await readKeys([name], datacenter)).get(name);
-            // If someone else has already written again, keep the draft so that both versions are shown.
-            if (pair !== undefined && (pair.Value ?? '') === value) {
-                resetTo(pair);
-            }
+            // The next save needs the new index. If this read fails, the blocking query brings it.
+            const pair = (await readKeys([name], datacenter).catch(() => undefined))?.get(name);
+            pair && draft.adopt(pair);
             notify('Saved.');
             setHasSaved(staysHere);
             if (!staysHere) {
@@ -85,10 +90,14 @@ export function KeyEditor({ name, stored, isDeleted, expires }: KeyEditorProps):
         } catch (error) {
             isRejection(error) ? setRejection(error) : notifyError(error);
         }
+        isWriting.current = false;
         setSaving(false);
         setStep('edit');
     };
     const save = async (staysHere: boolean) => {
+        if (checking.current || isWriting.current) {
+            return;
+        }
         const attempt = new AbortController();
         checking.current = attempt;
         setSaving(true);
@@ -116,6 +125,10 @@ export function KeyEditor({ name, stored, isDeleted, expires }: KeyEditorProps):
     const needs = toWrite('key', name);
     useSaveKey(needs, () => isSaving || (step === 'review' ? void save(true) : review()));
 
+    // The conflict is gone, for example because the key was deleted. The next one must not open the dialog by itself.
+    if (step === 'merge' && !theirs) {
+        setStep('edit');
+    }
     // “Merge and save” has to wait for the render in which the draft holds the merged text.
     // biome-ignore lint/correctness/useExhaustiveDependencies: runs once on entering the step
     useEffect(() => {
@@ -139,11 +152,7 @@ export function KeyEditor({ name, stored, isDeleted, expires }: KeyEditorProps):
             }
         >
             {!isSaving && (
-                <ConcurrentChange
-                    isDeleted={isDeleted}
-                    isChanged={theirs !== undefined}
-                    onCompare={() => setStep('merge')}
-                />
+                <ConcurrentChange isDeleted={isDeleted} isChanged={theirs !== undefined} onCompare={review} />
             )}
             {stored.Session && !isDeleted && <Lock id={stored.Session} name={name} />}
             {expires && (
@@ -167,6 +176,7 @@ export function KeyEditor({ name, stored, isDeleted, expires }: KeyEditorProps):
                     draft={draft}
                     format={format}
                     syntax={syntax}
+                    isLocked={Boolean(stored.Session) && !isDeleted}
                     isSaving={isSaving}
                     onSave={save}
                     onSaveInvalid={() => void write(false)}

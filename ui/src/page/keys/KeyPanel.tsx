@@ -1,6 +1,6 @@
 import type { ComponentChildren, JSX } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
-import { useKey } from '../../api/keys';
+import { isAbsent, useKey } from '../../api/keys';
 import type { KeyPair } from '../../api/records';
 import { Action } from '../../part/Action';
 import { Copy } from '../../part/Copy';
@@ -43,7 +43,7 @@ function Content({ name, onTransfer }: { name: string; onTransfer: OnTransfer })
     if (pair) {
         return <Panel pair={pair} expires={expires} onTransfer={onTransfer} />;
     }
-    if (error?.status === 404) {
+    if (isAbsent(error)) {
         return (
             <div class="stack">
                 <Empty title="Key not found">

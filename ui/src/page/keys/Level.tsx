@@ -53,7 +53,7 @@ export function Level({ folder, keys, selected }: LevelProps): JSX.Element {
         }
     };
     if (rows.length === 0) {
-        return <Empty title="No keys to show" />;
+        return <Empty title="No matching names in this folder" />;
     }
     return (
         <div class="keys-level" onFocusCapture={follow}>

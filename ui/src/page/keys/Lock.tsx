@@ -32,7 +32,7 @@ export function Lock({ id, name }: { id: string; name: string }): JSX.Element {
             title: 'Destroy this session?',
             text: isDeleting
                 ? `This session deletes its keys when it ends. ${name} and every other key it has locked will be deleted.`
-                : `This releases the lock on ${name} and every other lock the session holds. Applications that rely on these locks must detect this and stop.`,
+                : `This releases the lock on ${name} and every other lock the session holds. Applications that rely on these locks must detect this and stop.${session ? '' : ' The session could not be read. If it has the behavior “delete”, these keys will also be deleted.'}`,
             action: isDeleting ? 'Destroy session and delete keys' : 'Destroy session',
             danger: true,
         });

@@ -1,57 +1,62 @@
 import type { JSX } from 'preact';
 import { useId } from 'preact/hooks';
-import type { Part } from '../../text/merge';
+import type { Choice, Part } from '../../text/merge';
 import './MergeParts.css';
 
 interface MergePartsProps {
     readonly parts: readonly Part[];
-    readonly takesTheirs: (part: Part, index: number) => boolean;
-    readonly onChoose: (index: number, isTheirs: boolean) => void;
+    readonly flags: Part;
+    readonly choose: (part: Part) => Choice | undefined;
+    readonly onChoose: (part: Part, choice: Choice) => void;
 }
 
 /** The number of context lines around a change. */
 const CONTEXT_LINES = 2;
 
 /** Shows two versions part by part, with a choice of side wherever they differ. */
-export function MergeParts({ parts, takesTheirs, onChoose }: MergePartsProps): JSX.Element {
-    const id = useId();
+export function MergeParts({ parts, flags, choose, onChoose }: MergePartsProps): JSX.Element {
+    const group = useId();
+    const pair = (part: Part, name: string) => {
+        const side = (choice: Choice, owner: string) => (
+            <label class={choose(part) === choice ? 'chosen' : undefined}>
+                <input
+                    type="radio"
+                    name={group + name}
+                    aria-label={`${owner}, ${name}`}
+                    checked={choose(part) === choice}
+                    onChange={() => onChoose(part, choice)}
+                />
+                <pre>{part[choice].length === 0 ? <i>no lines</i> : part[choice].join('\n')}</pre>
+            </label>
+        );
+        return (
+            // Radio buttons that swap groups in place would uncheck each other.
+            <div key={part.id + name} class={part.by === 'both' ? 'merge-pair merge-both' : 'merge-pair'}>
+                {side('theirs', 'Theirs')}
+                {side('mine', 'Yours')}
+            </div>
+        );
+    };
     return (
         <div class="merge card">
             <div class="merge-pair merge-head">
                 <span>Theirs</span>
                 <span>Yours</span>
             </div>
-            {parts.map((part, index) => {
-                if (part.by === 'nobody') {
-                    return (
-                        <Equal
-                            key={index}
-                            lines={part.mine}
-                            isFirst={index === 0}
-                            isLast={index === parts.length - 1}
-                        />
-                    );
-                }
-                const isTheirs = takesTheirs(part, index);
-                const side = (lines: readonly string[], chosen: boolean, name: string) => (
-                    <label class={chosen ? 'chosen' : undefined}>
-                        <input
-                            type="radio"
-                            name={`${id}-${index}`}
-                            aria-label={`${name}, change ${index + 1}`}
-                            checked={chosen}
-                            onChange={() => onChoose(index, name === 'Theirs')}
-                        />
-                        <pre>{lines.length === 0 ? <i>no lines</i> : lines.join('\n')}</pre>
-                    </label>
-                );
-                return (
-                    <div key={index} class={part.by === 'both' ? 'merge-pair merge-both' : 'merge-pair'}>
-                        {side(part.theirs, isTheirs, 'Theirs')}
-                        {side(part.mine, !isTheirs, 'Yours')}
-                    </div>
-                );
-            })}
+            {flags.by !== 'nobody' && (
+                <>
+                    <p>Flags</p>
+                    {pair(flags, 'flags')}
+                    <p>Value</p>
+                </>
+            )}
+            {parts.map((part, index) =>
+                part.by === 'nobody' ? (
+                    <Equal key={part.id} lines={part.mine} isFirst={index === 0} isLast={index === parts.length - 1} />
+                ) : (
+                    pair(part, `change ${index + 1}`)
+                ),
+            )}
         </div>
     );
 }

@@ -1,7 +1,8 @@
 import type { JSX } from 'preact';
-import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { ApiError } from '../../api/client';
 import { changeKey } from '../../api/keyChanges';
+import { readKeys } from '../../api/keys';
 import { Action } from '../../part/Action';
 import { confirm } from '../../part/dialogs';
 import { notify, notifyError } from '../../part/notices';
@@ -12,9 +13,10 @@ import { keyPath, valuePath } from '../../route/address';
 import { Link, useDatacenter, useNavigate } from '../../route/router';
 import { toWrite, toWriteAny } from '../../session/permissions';
 import { toBase64 } from '../../text/bytes';
+import { nameError } from '../../text/keyFields';
 import { visible } from '../../text/visible';
 import { Crumbs } from './Crumbs';
-import { DraftEditor } from './DraftEditor';
+import { DraftEditor, rejectsFlags } from './DraftEditor';
 import { isRejection, Rejection } from './Rejection';
 import { useDraft } from './useDraft';
 import { useFormat } from './useFormat';
@@ -31,13 +33,18 @@ export function NewKey({ folder }: { folder: string }): JSX.Element {
     const syntax = useSyntaxCheck(name, format, draft);
     const [rejection, setRejection] = useState<ApiError | undefined>(undefined);
     const release = useUnsaved(draft.isChanged || name !== folder);
-    const isFolder = name.endsWith('/');
+    const isFolder = name.endsWith('/') && name !== folder;
+    const reason = nameError(name);
+    const hint = useId();
     const field = useRef<HTMLInputElement>(null);
     useLayoutEffect(() => field.current?.focus(), []);
 
     const create = async () => {
-        if (name === '' || name === folder) {
+        if (name === '' || name === folder || reason) {
             field.current?.focus();
+            return;
+        }
+        if (!isFolder && rejectsFlags(draft)) {
             return;
         }
         const problem = isFolder ? undefined : await syntax.verify();
@@ -55,10 +62,15 @@ export function NewKey({ folder }: { folder: string }): JSX.Element {
         ) {
             return;
         }
-        const write = { key: name, value: toBase64(draft.bytes()), flags: draft.flags, index: 0 };
+        const content = isFolder ? { value: '', flags: 0 } : { value: toBase64(draft.bytes()), flags: draft.flags };
+        const exists = new Error(`${visible(name)} already exists. Open the key to edit it.`);
         setRejection(undefined);
         try {
-            await changeKey({ write }, datacenter);
+            // The write would pass for an existing key with the same value.
+            if ((await readKeys([name], datacenter)).has(name)) {
+                throw exists;
+            }
+            await changeKey({ write: { key: name, ...content, index: 0 } }, datacenter);
             notify(`Created ${visible(name)}.`);
             release();
             go(isFolder ? keyPath({ action: 'folder', key: name }) : valuePath(name));
@@ -66,8 +78,7 @@ export function NewKey({ folder }: { folder: string }): JSX.Element {
             if (isRejection(error)) {
                 setRejection(error);
             } else {
-                const exists = error instanceof ApiError && error.status === 409;
-                notifyError(exists ? new Error(`${visible(name)} already exists. Open the key to edit it.`) : error);
+                notifyError(error instanceof ApiError && error.status === 409 ? exists : error);
             }
         }
     };
@@ -77,7 +88,7 @@ export function NewKey({ folder }: { folder: string }): JSX.Element {
     useSaveKey(needs, save);
     return (
         <Page
-            title={isFolder && name !== folder ? 'New folder' : 'New key'}
+            title={isFolder ? 'New folder' : 'New key'}
             above={<Crumbs of={`${folder}x`} />}
             actions={
                 <>
@@ -97,15 +108,23 @@ export function NewKey({ folder }: { folder: string }): JSX.Element {
                     ref={field}
                     spellcheck={false}
                     autocomplete="off"
+                    aria-invalid={reason !== undefined}
+                    aria-describedby={hint}
                     value={name}
                     onInput={(event) => setName(event.currentTarget.value)}
                 />
-                <span class="hint">
-                    Use slashes to separate folders. A name that ends with a slash creates an empty folder.
+                <span id={hint} class={reason ? 'hint invalid' : 'hint'} aria-live="polite">
+                    {reason ??
+                        'Use slashes to separate folders. A name that ends with a slash creates an empty folder.'}
                 </span>
             </label>
             {rejection && <Rejection error={rejection} />}
-            {!(isFolder && name !== folder) && (
+            {isFolder && draft.isChanged && (
+                <p class="partial" role="note">
+                    A folder is created empty. To store the value that you entered, remove the slash at the end.
+                </p>
+            )}
+            {!isFolder && (
                 <DraftEditor draft={draft} format={format} syntax={syntax} onFormat={chooseFormat} takesFocus={false} />
             )}
         </Page>

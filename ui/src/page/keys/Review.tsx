@@ -13,6 +13,7 @@ interface ReviewProps {
     readonly format: Format;
     /** Its result may arrive after the dialog has opened. */
     readonly syntax: SyntaxCheck;
+    readonly isLocked: boolean;
     readonly isSaving: boolean;
     readonly onSave: (staysHere: boolean) => void;
     readonly onSaveInvalid: () => void;
@@ -20,7 +21,8 @@ interface ReviewProps {
 }
 
 /** Previews the changes before saving. */
-export function Review({ draft, format, syntax, isSaving, onSave, onSaveInvalid, onClose }: ReviewProps): JSX.Element {
+export function Review(props: ReviewProps): JSX.Element {
+    const { draft, format, syntax, isLocked, isSaving, onSave, onSaveInvalid, onClose } = props;
     const { base, before, bytes } = draft;
     const problem = syntax.isCurrent ? syntax.problem : undefined;
     // The draft cannot change while this dialog is open.
@@ -36,6 +38,9 @@ export function Review({ draft, format, syntax, isSaving, onSave, onSaveInvalid,
     }, [problem]);
     return (
         <Dialog title="Review changes" onClose={onClose} wide>
+            {isLocked && (
+                <p class="partial">This key is locked. Saving replaces its value, and the holder keeps the lock.</p>
+            )}
             {draft.flags !== oldFlags && (
                 <p>
                     Flags change from {oldFlags} to {draft.flags}

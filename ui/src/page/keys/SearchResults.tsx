@@ -1,4 +1,5 @@
 import type { JSX } from 'preact';
+import { FormError } from '../../part/FormError';
 import { Visible } from '../../part/Visible';
 import { keyPath, valuePath } from '../../route/address';
 import { Link } from '../../route/router';
@@ -8,7 +9,7 @@ import type { KeySearch, Match } from './useKeySearch';
 
 /** Shows matches from all keys and values, not only the current folder. */
 export function SearchResults({ search }: { search: KeySearch }): JSX.Element {
-    const { text, matches, isSearching, loadMore } = search;
+    const { text, matches, isSearching, error, isRestricted, loadMore } = search;
     return (
         <section class="found card" aria-label="Search results in all keys and values">
             <h2>Results in all keys and values</h2>
@@ -30,11 +31,18 @@ export function SearchResults({ search }: { search: KeySearch }): JSX.Element {
                 ))}
             </ul>
             <div class="found-foot row soft" role="status">
-                {matches.length === 0 && !isSearching && 'No results.'}
+                {error !== undefined && (
+                    <div class="found-error stack">
+                        <strong>Search failed</strong>
+                        <FormError error={error} />
+                    </div>
+                )}
+                {matches.length === 0 && !isSearching && !error && 'No results. '}
+                {isRestricted && !isSearching && !error && 'ACLs may hide some keys from you.'}
                 {isSearching && 'Searching…'}
                 {loadMore && !isSearching && (
                     <button type="button" class="button" onClick={loadMore}>
-                        Load more
+                        {error ? 'Try again' : 'Load more'}
                     </button>
                 )}
             </div>

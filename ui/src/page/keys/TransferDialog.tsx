@@ -1,25 +1,30 @@
 import type { JSX } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { Dialog } from '../../part/dialogs';
+import { FormError } from '../../part/FormError';
 import { notify } from '../../part/notices';
-import { type DesiredKey, stepsFor } from '../../text/keyTransactions';
+import { stepsFor } from '../../text/keyTransactions';
+import { counted } from '../../text/numbers';
+import { visible } from '../../text/visible';
 import { ComparisonView } from './ComparisonView';
 import { InvalidValues } from './InvalidValues';
 import './TransferDialog.css';
-import { changesOf, useTransfer } from './useTransfer';
+import { changesOf, type Source, useTransfer } from './useTransfer';
 
 interface TransferDialogProps {
     readonly title: string;
     /** The action and its past tense, such as "Move" and "Moved". */
     readonly verbs: readonly [string, string];
     /** Loads the desired keys. Called again after a failure. */
-    readonly read: () => Promise<readonly DesiredKey[]>;
+    readonly read: Source;
+    /** Returns to the form. */
+    readonly onBack: () => void;
     readonly onClose: () => void;
     readonly onDone: () => void;
 }
 
 /** Previews the new, changed and unchanged keys before writing, then shows the progress. */
-export function TransferDialog({ title, verbs, read, onClose, onDone }: TransferDialogProps): JSX.Element {
+export function TransferDialog({ title, verbs, read, onBack, onClose, onDone }: TransferDialogProps): JSX.Element {
     const [transfer, { write, again, stop }] = useTransfer(read);
     const [overwrites, setOverwrites] = useState(false);
     const [acceptsInvalid, setAcceptsInvalid] = useState(false);
@@ -44,18 +49,34 @@ export function TransferDialog({ title, verbs, read, onClose, onDone }: Transfer
     const problems =
         transfer.state === 'compared' ? [...transfer.syntax.problems].filter(([key]) => written.has(key)) : [];
     const locks = changes.filter(({ remove }) => remove?.isLocked).length;
+    const expiring = changes.filter((change) => change.write?.ttlOf !== undefined).length;
+    const denied = transfer.state === 'compared' ? [...transfer.denied].filter((key) => written.has(key)) : [];
+    const isWriting = transfer.state === 'writing';
     const requests = stepsFor(changes).length;
     return (
-        <Dialog title={title} onClose={onClose} wide>
+        // Closing during a write would hide its outcome.
+        <Dialog title={title} onClose={isWriting ? stop : onClose} wide>
             {transfer.state === 'reading' && <p role="status">Loading…</p>}
             {transfer.state === 'checking' && (
                 <label class="field">
-                    <span role="status">Checking syntax…</span>
+                    <span role="status">Checking keys…</span>
                     <progress value={transfer.done} max={transfer.of} />
                 </label>
             )}
             {transfer.state === 'compared' && (
                 <>
+                    {transfer.warning && (
+                        <p class="partial" role="alert">
+                            {transfer.warning} Hidden keys are left out.
+                        </p>
+                    )}
+                    {denied.length > 0 && (
+                        <p class="error text" role="alert">
+                            Your token cannot write {visible(denied[0] ?? '')}
+                            {denied.length > 1 && ` and ${counted(denied.length - 1, 'other key')}`}. Go back and choose
+                            another destination, or use a token with key:write there.
+                        </p>
+                    )}
                     <ComparisonView
                         comparison={transfer.comparison}
                         overwrites={overwrites}
@@ -79,10 +100,15 @@ export function TransferDialog({ title, verbs, read, onClose, onDone }: Transfer
                             holders will lose them.
                         </p>
                     )}
+                    {expiring > 0 && (
+                        <p>
+                            {count(expiring)} {expiring === 1 ? 'has' : 'have'} a TTL, and will expire at the same time
+                            under the new name.
+                        </p>
+                    )}
                     {requests > 1 && (
                         <p class="soft">
-                            This change is too large for one transaction and needs {requests.toLocaleString('en')}. Each
-                            transaction is atomic, and you can resume after a failure.
+                            This change needs {counted(requests, 'separate write')}. You can resume after a failure.
                         </p>
                     )}
                 </>
@@ -96,26 +122,33 @@ export function TransferDialog({ title, verbs, read, onClose, onDone }: Transfer
                 </label>
             )}
             {transfer.state === 'stopped' && (
-                <div role="alert">
+                <>
                     {transfer.of > 0 && (
-                        <p>
-                            {past} {transfer.done.toLocaleString('en')} of {count(transfer.of)}. The rest are unchanged.
+                        <p role="status">
+                            {transfer.unknown === 0
+                                ? `${past} ${transfer.done.toLocaleString('en')} of ${count(transfer.of)}. The rest are unchanged.`
+                                : `The outcome for ${count(transfer.unknown)} of ${transfer.of.toLocaleString('en')} is unknown${transfer.done > 0 ? `, and ${count(transfer.done)} succeeded` : ''}. Review to see what is left.`}
                         </p>
                     )}
-                    <p class="transfer-reason text">{transfer.reason}</p>
-                </div>
+                    <FormError error={transfer.error} />
+                </>
             )}
             <footer class="row dialog-foot">
-                <button type="button" class="button" onClick={transfer.state === 'writing' ? stop : onClose}>
-                    {transfer.state === 'writing' ? 'Stop' : 'Cancel'}
+                {(transfer.state === 'compared' || transfer.state === 'stopped') && (
+                    <button type="button" class="button" onClick={onBack}>
+                        Back
+                    </button>
+                )}
+                <button type="button" class="button" onClick={isWriting ? stop : onClose}>
+                    {isWriting ? 'Stop' : 'Cancel'}
                 </button>
                 {transfer.state === 'compared' && (
                     <button
                         ref={main}
                         type="button"
                         class="button main"
-                        disabled={changes.length === 0 || (problems.length > 0 && !acceptsInvalid)}
-                        onClick={() => write(overwrites)}
+                        disabled={changes.length === 0 || denied.length > 0 || (problems.length > 0 && !acceptsInvalid)}
+                        onClick={() => write(changes)}
                     >
                         {verb} {count(changes.length)}
                     </button>
@@ -131,5 +164,5 @@ export function TransferDialog({ title, verbs, read, onClose, onDone }: Transfer
 }
 
 function count(keys: number): string {
-    return keys === 1 ? '1 key' : `${keys.toLocaleString('en')} keys`;
+    return counted(keys, 'key');
 }

@@ -31,6 +31,8 @@ export function Tree({ folder, level }: TreeProps): JSX.Element {
                 const folders = foldersIn(await readLevel(each, datacenter), each);
                 setRead((old) => new Map(old).set(each, folders));
             } catch (error) {
+                // An open folder without rows would claim to have no subfolders.
+                setOpen((old) => new Set([...old].filter((name) => name !== each)));
                 notifyError(error);
             }
         },

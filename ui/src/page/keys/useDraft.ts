@@ -1,20 +1,25 @@
-import { useCallback, useEffect, useState } from 'preact/hooks';
+import { useCallback, useEffect, useRef, useState } from 'preact/hooks';
 import type { KeyPair } from '../../api/records';
 import { notify } from '../../part/notices';
-import { fromBase64 } from '../../text/bytes';
+import { fromBase64, toBase64 } from '../../text/bytes';
 import { type Content, contentOf, editedBytes } from '../../text/content';
 
-interface State {
-    /** The version that the draft is based on. Undefined for a new key. */
-    readonly base: KeyPair | undefined;
-    /** The value of the base version. */
-    readonly before: Content;
+export interface Edits {
     /** The base value, or the content that replaced it entirely. */
     readonly content: Content;
     /** The edited text. Undefined for binary data. */
     readonly text: string | undefined;
     readonly flags: string;
 }
+
+interface State extends Edits {
+    /** The version that the draft is based on. Undefined for a new key. */
+    readonly base: KeyPair | undefined;
+    /** The value of the base version. */
+    readonly before: Content;
+}
+
+type Version = Pick<KeyPair, 'Value' | 'Flags'>;
 
 export interface Draft extends State {
     readonly isChanged: boolean;
@@ -26,8 +31,12 @@ export interface Draft extends State {
     readonly setContent: (content: Content) => void;
     /** Discards the edits and starts from the given version. */
     readonly resetTo: (pair: KeyPair) => void;
-    /** Rebases the draft on another version, optionally with new text. */
-    readonly rebaseOn: (pair: KeyPair, text: string | undefined) => void;
+    /** Continues from another version with the given edits. */
+    readonly rebaseOn: (pair: KeyPair, edits: Edits) => void;
+    /** Returns the value to write, in base64, and remembers it so that the write is not taken for someone else's. */
+    readonly send: () => string;
+    /** Continues from a version if it is the one that was sent. */
+    readonly adopt: (pair: KeyPair) => void;
     /** The value as it would be saved. */
     readonly bytes: () => Uint8Array<ArrayBuffer>;
 }
@@ -37,17 +46,13 @@ function begin(base: KeyPair | undefined): State {
     return { base, before: content, content, text: content.text, flags: String(base?.Flags ?? 0) };
 }
 
-function rebase(old: State, pair: KeyPair, text: string | undefined): State {
+function rebase(pair: KeyPair, { content, text, flags }: Edits): State {
     const next = begin(pair);
-    const hasOwnFlags = old.flags !== String(old.base?.Flags ?? 0);
-    return {
-        ...next,
-        ...(text === undefined ? { content: old.content, text: old.text } : { text }),
-        flags: hasOwnFlags ? old.flags : next.flags,
-    };
+    const isStored = toBase64(editedBytes(content, text)) === (pair.Value ?? '');
+    return isStored ? { ...next, flags } : { ...next, content, text, flags };
 }
 
-function hasSameValue(a: KeyPair, b: KeyPair): boolean {
+function hasSameValue(a: Version, b: Version): boolean {
     return (a.Value ?? '') === (b.Value ?? '') && String(a.Flags) === String(b.Flags);
 }
 
@@ -58,10 +63,23 @@ export function useDraft(stored: KeyPair | undefined): Draft {
     const isChanged = content !== before || text !== before.text || flags !== String(base?.Flags ?? 0);
     const hasNewVersion = stored !== undefined && base !== undefined && stored.ModifyIndex > base.ModifyIndex;
 
+    const sent = useRef<Version>(undefined);
+    const isOwn = hasNewVersion && sent.current !== undefined && hasSameValue(stored, sent.current);
+    const adopt = useCallback((pair: KeyPair) => {
+        if (sent.current && hasSameValue(pair, sent.current)) {
+            setState((old) => (pair.ModifyIndex > (old.base?.ModifyIndex ?? 0) ? rebase(pair, old) : old));
+        }
+    }, []);
+
     useEffect(() => {
         if (!hasNewVersion) {
             return;
         }
+        if (isOwn) {
+            adopt(stored);
+            return;
+        }
+        sent.current = undefined;
         if (hasSameValue(stored, base)) {
             // Only the lock has changed.
             setState((old) => ({ ...old, base: stored }));
@@ -69,18 +87,24 @@ export function useDraft(stored: KeyPair | undefined): Draft {
             setState(begin(stored));
             notify('This key was changed by someone else. The editor now shows the new value.');
         }
-    }, [stored, base, hasNewVersion, isChanged]);
+    }, [stored, base, hasNewVersion, isOwn, isChanged, adopt]);
 
     const change = useCallback((part: Partial<State>) => setState((old) => ({ ...old, ...part })), []);
     return {
         ...state,
         isChanged,
-        theirs: hasNewVersion && isChanged ? stored : undefined,
+        theirs: hasNewVersion && isChanged && !isOwn ? stored : undefined,
         setText: useCallback((next) => change({ text: next }), [change]),
         setFlags: useCallback((next) => change({ flags: next }), [change]),
         setContent: useCallback((next) => change({ content: next, text: next.text }), [change]),
         resetTo: useCallback((pair) => setState(begin(pair)), []),
-        rebaseOn: useCallback((pair, next) => setState((old) => rebase(old, pair, next)), []),
+        rebaseOn: useCallback((pair, edits) => setState(rebase(pair, edits)), []),
+        send: () => {
+            const value = toBase64(editedBytes(content, text));
+            sent.current = { Value: value, Flags: flags };
+            return value;
+        },
+        adopt,
         bytes: () => editedBytes(content, text),
     };
 }

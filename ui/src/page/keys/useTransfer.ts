@@ -1,99 +1,123 @@
 import { useCallback, useEffect, useRef, useState } from 'preact/hooks';
-import { applyStep } from '../../api/keyChanges';
-import { readKeys } from '../../api/keys';
+import { readUnwritable } from '../../api/keyAccess';
+import { applyStep, Unconfirmed } from '../../api/keyChanges';
+import { readDeadlines, readKeys } from '../../api/keys';
 import { checkSyntax } from '../../api/syntax';
 import { useDatacenter } from '../../route/router';
 import { type Change, type Comparison, compare, type DesiredKey, stepsFor } from '../../text/keyTransactions';
 import { type Findings, problemsIn } from './syntaxProblems';
 
+export interface Preview {
+    readonly comparison: Comparison;
+    readonly syntax: Findings;
+    /** The keys that the token may not write. */
+    readonly denied: ReadonlySet<string>;
+    /** Says that the source may be incomplete. */
+    readonly warning: string | undefined;
+}
+
 export type Transfer =
     | { readonly state: 'reading' }
-    | { readonly state: 'checking'; readonly done: number; readonly of: number }
-    | { readonly state: 'compared'; readonly comparison: Comparison; readonly syntax: Findings }
-    | { readonly state: 'writing'; readonly done: number; readonly of: number }
-    | { readonly state: 'stopped'; readonly done: number; readonly of: number; readonly reason: string }
+    | { readonly state: 'checking' | 'writing'; readonly done: number; readonly of: number }
+    | ({ readonly state: 'compared' } & Preview)
+    | {
+          readonly state: 'stopped';
+          readonly done: number;
+          /** The number of further keys that may have been written. */
+          readonly unknown: number;
+          readonly of: number;
+          readonly error: unknown;
+      }
     | { readonly state: 'done'; readonly done: number };
 
+/** Loads the desired keys. */
+export type Source = (
+    onProgress: (done: number, of: number) => void,
+) => Promise<{ readonly keys: readonly DesiredKey[]; readonly warning?: string | undefined }>;
+
 interface Actions {
-    /** Writes the keys. Existing keys with different values are written only if `overwrites` is set. */
-    readonly write: (overwrites: boolean) => void;
+    readonly write: (changes: readonly Change[]) => void;
     /** Loads and compares again. Keys that were already written then count as equal. */
     readonly again: () => void;
     readonly stop: () => void;
 }
 
-/**
- * Compares the desired keys with the stored ones, checks their syntax and writes them. Can resume after a partial
- * failure.
- */
-export function useTransfer(read: () => Promise<readonly DesiredKey[]>): [Transfer, Actions] {
+const stopped = () => new Error('Stopped at your request.');
+
+/** Compares the desired keys with the stored ones, checks them and writes them. Can resume after a partial failure. */
+export function useTransfer(read: Source): [Transfer, Actions] {
     const datacenter = useDatacenter();
     const [transfer, setTransfer] = useState<Transfer>({ state: 'reading' });
     const isStopped = useRef(false);
+    const isWriting = useRef(false);
     const source = useRef(read);
 
     const again = useCallback(async () => {
         isStopped.current = false;
         setTransfer({ state: 'reading' });
+        const onProgress = (done: number, of: number) => {
+            if (isStopped.current) {
+                throw stopped();
+            }
+            setTransfer({ state: 'checking', done, of });
+        };
         try {
-            const desiredKeys = await source.current();
-            const existing = await readKeys(
-                desiredKeys.map(({ key }) => key),
-                datacenter,
+            const { keys, warning } = await source.current(onProgress);
+            const names = keys.map(({ key }) => key);
+            const denied = await readUnwritable(names, datacenter);
+            const existing = await readKeys(names, datacenter);
+            const comparison = compare(
+                keys,
+                existing,
+                await readDeadlines([...existing.keys()], datacenter, onProgress),
             );
-            const comparison = compare(desiredKeys, existing);
-            const syntax = await problemsIn(
-                changesOf(comparison, true),
-                async (key, value) => (isStopped.current ? 'unavailable' : checkSyntax(key, value)),
-                (done, of) => setTransfer({ state: 'checking', done, of }),
-            );
-            setTransfer({ state: 'compared', comparison, syntax });
+            const syntax = await problemsIn(changesOf(comparison, true), checkSyntax, onProgress);
+            setTransfer({ state: 'compared', comparison, syntax, denied, warning });
         } catch (error) {
-            setTransfer({ state: 'stopped', done: 0, of: 0, reason: (error as Error).message });
+            setTransfer({ state: 'stopped', done: 0, unknown: 0, of: 0, error });
         }
     }, [datacenter]);
+    const stop = useCallback(() => {
+        isStopped.current = true;
+    }, []);
     useEffect(() => {
         void again();
-        return () => {
-            isStopped.current = true;
-        };
-    }, [again]);
+        return stop;
+    }, [again, stop]);
 
     const write = async (changes: readonly Change[]) => {
+        if (isWriting.current) {
+            return;
+        }
+        isWriting.current = true;
         isStopped.current = false;
-        let done = 0;
+        let [done, pending] = [0, 0];
         const of = changes.length;
         try {
             for (const step of stepsFor(changes)) {
                 if (isStopped.current) {
-                    setTransfer({ state: 'stopped', done, of, reason: 'Stopped at your request.' });
-                    return;
+                    throw stopped();
                 }
                 setTransfer({ state: 'writing', done, of });
+                pending = step.changes.length;
                 await applyStep(step, datacenter);
-                done += step.changes.length;
+                done += pending;
             }
             setTransfer({ state: 'done', done });
         } catch (error) {
-            setTransfer({ state: 'stopped', done, of, reason: (error as Error).message });
+            setTransfer({ state: 'stopped', done, unknown: error instanceof Unconfirmed ? pending : 0, of, error });
         }
+        isWriting.current = false;
     };
-    const writeCompared = (overwrites: boolean) => {
-        if (transfer.state === 'compared') {
-            void write(changesOf(transfer.comparison, overwrites));
-        }
-    };
-    const stop = () => {
-        isStopped.current = true;
-    };
-    return [transfer, { write: writeCompared, again: () => void again(), stop }];
+    return [transfer, { write: (changes) => void write(changes), again: () => void again(), stop }];
 }
 
-/** The changes to write, in comparison order. */
+/** The changes to write. Keys with a TTL each need their own request, and come first so that the others can share one. */
 export function changesOf({ added, differing, equal }: Comparison, overwrites: boolean): readonly Change[] {
+    const isPermanent = ({ write }: Change) => Number(write?.ttlOf === undefined);
     return [
         ...added,
         ...(overwrites ? differing.map(({ change }) => change) : []),
         ...equal.filter(({ remove }) => remove !== undefined),
-    ];
+    ].sort((a, b) => isPermanent(a) - isPermanent(b));
 }

@@ -14,8 +14,8 @@ import { digestOf } from '../history/digest';
 import { Message } from '../history/RecordLine';
 import { Subject } from '../history/RecordRow';
 import { RepeatCount } from '../history/RepeatCount';
-import { SyncSubject } from '../history/SyncRow';
-import { foldSyncs } from '../history/syncs';
+import { WriteSubject } from '../history/WriteRow';
+import { foldWrites } from '../history/writes';
 
 const SHOWN = 5;
 const POLL_SECONDS = 5;
@@ -36,7 +36,7 @@ export function RecentChanges(): JSX.Element | null {
     if (!value?.records.length) {
         return null;
     }
-    const rows = foldSyncs(collapseRepeats(value.records).map((record) => ({ record, folded: [] }))).slice(0, SHOWN);
+    const rows = foldWrites(collapseRepeats(value.records).map((record) => ({ record, folded: [] }))).slice(0, SHOWN);
     const cutAt = value.next === undefined ? undefined : value.records.at(-1)?.Index;
     return (
         <section class="overview-history">
@@ -53,7 +53,7 @@ export function RecentChanges(): JSX.Element | null {
                             <span class="tag">{folded.length > 0 ? 'Keys' : labelOf(record)}</span>
                             <span class="history-text text">
                                 {folded.length > 0 ? (
-                                    <SyncSubject
+                                    <WriteSubject
                                         records={[record, ...folded]}
                                         isPartial={folded.length + 1 >= PAGE_SIZE || record.Index === cutAt}
                                     />

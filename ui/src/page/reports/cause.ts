@@ -1,6 +1,6 @@
 import type { HistoryRecord, Selection } from '../../api/history';
 import type { Report } from '../../api/reports';
-import { commonFolder } from '../history/syncs';
+import { commonFolder } from '../history/writes';
 
 /** Works out which change an instance rejects. Records are ordered newest first. Pure. */
 

@@ -4,9 +4,9 @@ import type { HistoryRecord } from '../../api/history';
 import { collapseRepeats } from '../../api/repeats';
 import { digestOf } from './digest';
 import { foldChecks } from './foldChecks';
-import { commonFolder, foldSyncs, syncText } from './syncs';
+import { commonFolder, foldWrites, selectionsOf, writeText } from './writes';
 
-const write = (Index: number, Cause: string, names: readonly string[]) =>
+const write = (Index: number, Cause: string, names: readonly string[], Op = 'update') =>
     names.map(
         (Name) =>
             ({
@@ -16,17 +16,17 @@ const write = (Index: number, Cause: string, names: readonly string[]) =>
                 Name,
                 Node: '',
                 ID: '',
-                Op: 'update',
+                Op,
                 Author: { Cause, AccessorID: '', Address: '' },
             }) as unknown as HistoryRecord,
     );
 
 const rows = (records: readonly HistoryRecord[]) =>
-    foldSyncs(foldChecks(collapseRepeats(records))).map(({ record, folded }) =>
-        folded.length === 0 ? record.Name : syncText([record, ...folded], false),
+    foldWrites(foldChecks(collapseRepeats(records))).map(({ record, folded }) =>
+        folded.length === 0 ? record.Name : writeText([record, ...folded], false),
     );
 
-it('folds each sync, but not a transaction', () => {
+it('folds the keys of each write', () => {
     expect(
         rows([
             ...write(5, 'sync', ['shop/b/a', 'shop/b/c']),
@@ -34,7 +34,24 @@ it('folds each sync, but not a transaction', () => {
             ...write(3, 'sync', ['alone']),
             ...write(2, 'request', ['x', 'y']),
         ]),
-    ).toEqual(['2 keys synced in shop/b/', '2 keys synced in shop/', 'alone', 'x', 'y']);
+    ).toEqual(['2 keys synced in shop/b/', '2 keys synced in shop/', 'alone', '2 keys updated']);
+});
+
+it.each([
+    [['a/x', 'a/y/z'], [], ['a/']],
+    [
+        ['a/x', 'a/y'],
+        ['b/x', 'b/y'],
+        ['a/', 'b/'],
+    ],
+    [['p/a/x', 'p/a/y'], ['p/x', 'p/y'], ['p/']],
+    [['p/a'], ['p/b'], ['p/a', 'p/b']],
+    [['p/a', 'p/b'], ['p/c', 'p/d'], ['p/']],
+    [[], ['a/x', 'a/y', 'a'], ['a/', 'a']],
+    [[], [...'abcdefghi'], []],
+])('a write that deletes %j and sets %j is undone through %j', (deleted, set, expected) => {
+    const records = [...write(1, 'request', set, 'create'), ...write(1, 'request', deleted, 'delete')];
+    expect(selectionsOf(records).map(({ name, prefix }) => name ?? prefix)).toEqual(expected);
 });
 
 it('keeps frequent syncs of the same keys whole', () => {
