@@ -31,7 +31,7 @@ record Id(Kind kind, String name, List<Label> labels) {
         return new Id(kind, truncate(name), List.of(limited));
     }
 
-    private static String truncate(String text) {
+    static String truncate(String text) {
         if (text.length() <= MAX_LENGTH) {
             return text;
         }

@@ -1,12 +1,12 @@
 package dev.praetor.base.metrics;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.praetor.base.Lists;
 import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +36,7 @@ public final class Metrics implements AutoCloseable {
     private final @Nullable Sinks sinks;
     private final ConcurrentMap<Id, Gauge> gauges = new ConcurrentHashMap<>();
     private final ConcurrentMap<String, GaugeFamily> families = new ConcurrentHashMap<>();
-    private final ConcurrentMap<String, Supplier<List<RestrictedSeries>>> restricted = new ConcurrentHashMap<>();
+    private final ConcurrentMap<String, Supplier<RestrictedGauge>> restricted = new ConcurrentHashMap<>();
     private final ConcurrentMap<Id, Sample> counters = new ConcurrentHashMap<>();
     private final ConcurrentMap<Id, Sample> samples = new ConcurrentHashMap<>();
 
@@ -110,11 +110,17 @@ public final class Metrics implements AutoCloseable {
     private void pushRestricted() {
         Sinks targets = sinks;
         if (targets != null) {
-            forEachRestricted(
-                    names::requests,
-                    _ -> true,
-                    (name, all) -> all.forEach(
-                            series -> targets.emit(new Id(Kind.GAUGE, name, series.labels()), series.value())));
+            forEachRestricted(names::requests, _ -> true, gauge -> {
+                List<List<Label>> variants = gauge.formatVariants(labels -> labels);
+                for (RestrictedSeries series : gauge.series()) {
+                    List<Label> service = List.of(new Label(RestrictedSeries.LABEL, series.service()));
+                    for (int i = 0; i < variants.size(); i++) {
+                        targets.emit(
+                                new Id(Kind.GAUGE, gauge.name(), Lists.concat(service, variants.get(i))),
+                                series.values().get(i));
+                    }
+                }
+            });
         }
     }
 
@@ -182,22 +188,22 @@ public final class Metrics implements AutoCloseable {
      * Registers a gauge that only some readers may see. It is left out wherever the reader is unknown: in {@link
      * #listen}, in {@link #signalText}, and in sinks unless a filter has exactly its name.
      *
-     * @param source returns the current series for each read, so none is ever stale. It bounds their number, and gives
-     *     all of them the same label names, in alphabetical order
+     * @param source returns the current series for each read, so none is ever stale. It bounds their number
+     * @param variants the second label of each of a service's series, if it has several; sorted
      */
-    public void restrictedGauge(String name, Supplier<List<RestrictedSeries>> source) {
-        restricted.put(name, source);
+    public void restrictedGauge(String name, Supplier<List<RestrictedSeries>> source, Label... variants) {
+        restricted.put(name, () -> new RestrictedGauge(name, List.of(variants), source.get()));
     }
 
     private void forEachRestricted(
-            Predicate<String> wanted, Predicate<String> readable, BiConsumer<String, List<RestrictedSeries>> reader) {
+            Predicate<String> wanted, Predicate<String> readable, Consumer<RestrictedGauge> reader) {
         restricted.forEach((name, source) -> {
             if (wanted.test(name) && names.allows(names.gauge(name))) {
                 Tasks.run("metrics_collector", () -> {
-                    List<RestrictedSeries> visible = new ArrayList<>(source.get());
-                    visible.removeIf(series -> !readable.test(series.subject()));
+                    RestrictedGauge all = source.get();
+                    List<RestrictedSeries> visible = RestrictedSeries.select(all.series(), readable);
                     if (!visible.isEmpty()) {
-                        reader.accept(name, SeriesOrder.distinct(visible));
+                        reader.accept(new RestrictedGauge(name, all.variants(), visible));
                     }
                 });
             }
@@ -243,7 +249,7 @@ public final class Metrics implements AutoCloseable {
     public byte[] json(Predicate<String> readable) {
         MetricsJson json = new MetricsJson(reportedStart());
         report(json);
-        forEachRestricted(_ -> true, readable, (name, series) -> json.gauges(names.gauge(name), series));
+        forEachRestricted(_ -> true, readable, gauge -> json.gauges(names.gauge(gauge.name()), gauge));
         return json.text().getBytes(StandardCharsets.UTF_8);
     }
 

@@ -5,6 +5,7 @@ import dev.praetor.base.json.JsonText;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -34,15 +35,22 @@ final class MetricsJson implements IntervalFormat {
         end(gauges, name, labels, out);
     }
 
-    /** Adds all series of a gauge, which are sorted. */
-    void gauges(String name, List<RestrictedSeries> all) {
+    void gauges(String name, RestrictedGauge gauge) {
         String start = begin(name).append(",\"Value\":").toString();
-        StringBuilder out = new StringBuilder(all.size() * (start.length() + 64));
-        for (RestrictedSeries series : all) {
-            out.append(out.isEmpty() ? "" : ",").append(start).append(GoFloat.json((float) series.value()));
-            labels(series.labels(), out);
+        List<String> ends = gauge.formatVariants(
+                labels -> closeLabels(new StringBuilder(), ",", labels).toString());
+        StringBuilder out = new StringBuilder(gauge.series().size() * ends.size() * (start.length() + 64));
+        StringBuilder service = new StringBuilder(",\"Labels\":{\"" + RestrictedSeries.LABEL + "\":");
+        int labelLength = service.length();
+        for (RestrictedSeries series : gauge.series()) {
+            service.setLength(labelLength);
+            JsonText.quote(service, series.service());
+            for (int i = 0; i < ends.size(); i++) {
+                out.append(start).append((int) series.values().get(i));
+                out.append(service).append(ends.get(i)).append(',');
+            }
         }
-        gauges.put(name, out.toString());
+        gauges.put(name, out.substring(0, out.length() - 1));
     }
 
     @Override
@@ -79,23 +87,36 @@ final class MetricsJson implements IntervalFormat {
     private static void end(SortedMap<String, String> into, String name, List<Label> labels, StringBuilder out) {
         StringBuilder key = new StringBuilder(name);
         labels.forEach(label -> key.append(';').append(label.name()).append('=').append(label.value()));
-        labels(labels, out);
-        into.put(key.toString(), out.toString());
+        into.put(
+                key.toString(),
+                closeLabels(out.append(",\"Labels\":{"), "", labels).toString());
     }
 
-    /** Writes the labels and closes the metric. */
-    private static void labels(List<Label> labels, StringBuilder out) {
-        out.append(",\"Labels\":{");
+    /** Writes the remaining labels and closes the metric. */
+    private static StringBuilder closeLabels(StringBuilder out, String separator, List<Label> labels) {
         for (int i = 0; i < labels.size(); i++) {
-            JsonText.quote(i == 0 ? out : out.append(','), labels.get(i).name());
+            JsonText.quote(out.append(i == 0 ? separator : ","), labels.get(i).name());
             JsonText.quote(out.append(':'), labels.get(i).value());
         }
-        out.append("}}");
+        return out.append("}}");
     }
 
     String text() {
-        return "{\"Timestamp\":\"" + TIME.format(Instant.ofEpochMilli(startMillis)) + "\",\"Gauges\":["
-                + String.join(",", gauges.values()) + "],\"Points\":[],\"Counters\":["
-                + String.join(",", counters.values()) + "],\"Samples\":[" + String.join(",", samples.values()) + "]}";
+        List<String> parts = new ArrayList<>();
+        parts.add("{\"Timestamp\":\"" + TIME.format(Instant.ofEpochMilli(startMillis)) + "\",\"Gauges\":[");
+        addList(parts, gauges, "],\"Points\":[],\"Counters\":[");
+        addList(parts, counters, "],\"Samples\":[");
+        addList(parts, samples, "]}");
+        return String.join("", parts);
+    }
+
+    private static void addList(List<String> parts, SortedMap<String, String> metrics, String end) {
+        String separator = "";
+        for (String metric : metrics.values()) {
+            parts.add(separator);
+            parts.add(metric);
+            separator = ",";
+        }
+        parts.add(end);
     }
 }

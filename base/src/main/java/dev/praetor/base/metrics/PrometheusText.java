@@ -71,24 +71,19 @@ final class PrometheusText {
         }
     }
 
-    /** Adds all series of a gauge, which are sorted and have the same label names. Like {@link #familyGauge}, it omits the host. */
-    void gauges(String gauge, List<RestrictedSeries> all) {
-        String name = MetricNameSanitizer.prometheus(names.counter(gauge));
-        List<String> labelNames = all.getFirst().labels().stream()
-                .map(label -> MetricNameSanitizer.prometheus(label.name()))
-                .toList();
-        StringBuilder out = new StringBuilder(all.size() * (name.length() + 48));
-        for (RestrictedSeries series : all) {
-            out.append(name);
-            for (int i = 0; i < labelNames.size(); i++) {
-                label(
-                        out.append(i == 0 ? '{' : ','),
-                        labelNames.get(i),
-                        series.labels().get(i).value());
+    /** Adds all series of a gauge. Like {@link #familyGauge}, it omits the host. */
+    void gauges(RestrictedGauge gauge) {
+        String name = MetricNameSanitizer.prometheus(names.counter(gauge.name()));
+        List<String> ends = gauge.formatVariants(labels -> (labels.isEmpty() ? "" : "," + labels(labels)) + "} ");
+        StringBuilder out = new StringBuilder(gauge.series().size() * ends.size() * (name.length() + 48));
+        StringBuilder start = new StringBuilder(name + "{");
+        for (RestrictedSeries series : gauge.series()) {
+            start.setLength(name.length() + 1);
+            label(start, RestrictedSeries.LABEL, series.service());
+            for (int i = 0; i < ends.size(); i++) {
+                out.append(start).append(ends.get(i));
+                out.append((int) series.values().get(i)).append('\n');
             }
-            out.append(labelNames.isEmpty() ? " " : "} ")
-                    .append(GoFloat.general((float) series.value()))
-                    .append('\n');
         }
         put(name, "gauge", "", out.toString());
     }

@@ -57,9 +57,7 @@ class MetricsTest {
         Metrics exported = new Metrics(names, Duration.ofMinutes(1), List.of(sink), clock, timers);
         exported.restrictedGauge(
                 "instances",
-                () -> List.of(
-                        new RestrictedSeries("shop", List.of(new Label("service", "shop")), 1),
-                        new RestrictedSeries("payroll", List.of(new Label("service", "payroll")), 2)));
+                () -> List.of(new RestrictedSeries("shop", List.of(1)), new RestrictedSeries("payroll", List.of(2))));
         List<String> streamed = new ArrayList<>();
         exported.listen(json -> streamed.add(new String(json, StandardCharsets.UTF_8)));
         timers.advance(Duration.ofSeconds(10));
@@ -147,10 +145,9 @@ class MetricsTest {
     private Metrics withSeries(List<String> services) {
         Metrics exported = new Metrics(names, Duration.ofMinutes(1), List.of(), clock, timers);
         List<RestrictedSeries> series = services.stream()
-                .map(service -> new RestrictedSeries(
-                        service, List.of(new Label("service", service), new Label("status", "passing")), 12))
+                .map(service -> new RestrictedSeries(service, List.of(12)))
                 .toList();
-        exported.restrictedGauge("praetor.service.instances", () -> series);
+        exported.restrictedGauge("praetor.service.instances", () -> series, new Label("status", "passing"));
         return exported;
     }
 
@@ -167,7 +164,7 @@ class MetricsTest {
                             () -> assertThat(format.apply(many).length).isPositive())
                     - AllocatedBytes.by(
                             () -> assertThat(format.apply(few).length).isPositive());
-            assertThat(work).isLessThan(8L * (format.apply(many).length - format.apply(few).length));
+            assertThat(work).isLessThan(5L * (format.apply(many).length - format.apply(few).length));
         }
     }
 
@@ -183,5 +180,18 @@ class MetricsTest {
                     consul_praetor_service_instances{service="%s",status="passing"} 12
                     #\
                     """.formatted(longName));
+    }
+
+    @Test
+    void eachVariantOfARestrictedGaugeIsASeries() {
+        metrics.restrictedGauge(
+                "up",
+                () -> List.of(new RestrictedSeries("a\"", List.of(1, 2))),
+                new Label("status", "critical"),
+                new Label("status", "passing"));
+        assertThat(metrics.json(_ -> true)).asString(StandardCharsets.UTF_8).contains("""
+            "Gauges":[{"Name":"consul.myhost.up","Value":1,"Labels":{"service":"a\\"","status":"critical"}},\
+            {"Name":"consul.myhost.up","Value":2,"Labels":{"service":"a\\"","status":"passing"}}],\
+            """);
     }
 }

@@ -9,7 +9,6 @@ import dev.praetor.base.time.Clock;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.state.database.DatabaseArbiter;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -39,7 +38,7 @@ public final class ServiceTelemetry {
     public static void install(Metrics metrics, Consensus consensus, Clock clock) {
         ServiceTelemetry telemetry = new ServiceTelemetry(metrics, consensus, clock);
         metrics.collector(telemetry::observe);
-        metrics.restrictedGauge("praetor.service.instances", telemetry::instances);
+        metrics.restrictedGauge("praetor.service.instances", telemetry::instances, CRITICAL, PASSING, WARNING);
         metrics.restrictedGauge("praetor.service.config_rejected", telemetry::rejections);
         metrics.restrictedGauge("praetor.service.extra_primaries", telemetry::extraPrimaries);
     }
@@ -70,14 +69,10 @@ public final class ServiceTelemetry {
     }
 
     private List<RestrictedSeries> instances() {
-        List<RestrictedSeries> series = new ArrayList<>();
-        for (Count count : counts()) {
-            Label service = new Label("service", count.service());
-            series.add(new RestrictedSeries(count.service(), List.of(service, CRITICAL), count.critical()));
-            series.add(new RestrictedSeries(count.service(), List.of(service, PASSING), count.passing()));
-            series.add(new RestrictedSeries(count.service(), List.of(service, WARNING), count.warning()));
-        }
-        return series;
+        return counts().stream()
+                .map(count -> new RestrictedSeries(
+                        count.service(), List.of(count.critical(), count.passing(), count.warning())))
+                .toList();
     }
 
     /** Only the affected services have a series. */
@@ -88,15 +83,13 @@ public final class ServiceTelemetry {
         }
         return counts.entrySet().stream()
                 .limit(ServiceCensus.MAX_SERVICES)
-                .map(count -> new RestrictedSeries(
-                        count.getKey(), List.of(new Label("service", count.getKey())), count.getValue()))
+                .map(count -> new RestrictedSeries(count.getKey(), List.of(count.getValue())))
                 .toList();
     }
 
     private List<RestrictedSeries> rejections() {
         return counts().stream()
-                .map(count -> new RestrictedSeries(
-                        count.service(), List.of(new Label("service", count.service())), count.rejecting()))
+                .map(count -> new RestrictedSeries(count.service(), List.of(count.rejecting())))
                 .toList();
     }
 }
