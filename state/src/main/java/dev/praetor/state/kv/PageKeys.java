@@ -22,7 +22,7 @@ import java.util.List;
 
 /**
  * Lists a page of the readable keys under a prefix. The cost depends on the size of the page: earlier keys, hidden keys
- * and the rest of a group are skipped with seeks.  That is why this query holds the permissions.
+ * and the rest of a group are skipped with seeks. That is why this query holds the permissions.
  *
  * @param watched the prefix or a parent of it; see {@link KeyReads#watchedPrefix}
  * @param separator groups names as in {@link ListKeyNames}; empty for no grouping
@@ -31,7 +31,12 @@ public record PageKeys(
         Bytes prefix, Bytes watched, boolean namesOnly, Bytes separator, Paging paging, Authorizer authorizer)
         implements Query<PageKeys.Result> {
 
-    /** A page, and whether any key was skipped because it is not readable. */
+    /**
+     * A page.
+     *
+     * @param hidden whether any key under the prefix is not readable. If this described only the page, a caller could
+     *     find hidden names by moving the cursor
+     */
     public record Result(List<DirEntry> entries, List<Bytes> names, PageInfo page, boolean hidden) {}
 
     @Override
@@ -44,13 +49,11 @@ public record PageKeys(
         Bytes last = paging.after();
         Bytes next = Bytes.EMPTY;
         int count = 0;
-        boolean hidden = false;
         Cursor<DirEntry> cursor = rows.from(row(last.compareTo(prefix) > 0 ? last : prefix));
         while (cursor.next() && cursor.value().key().startsWith(prefix)) {
             DirEntry entry = cursor.value();
             byte[] firstAllowed = allowed.firstAllowed(entry.key().array());
             if (!Arrays.equals(firstAllowed, entry.key().array())) {
-                hidden = true;
                 if (firstAllowed == null) {
                     break;
                 }
@@ -80,7 +83,24 @@ public record PageKeys(
         }
         return snapshot.indexed(
                 KeyIndexes.list(snapshot, Scope.LOCAL, prefix, watched, !rows.hasPrefix(row(prefix))),
-                new Result(entries, names, new PageInfo(count, next), hidden));
+                new Result(entries, names, new PageInfo(count, next), hidesAny(rows, allowed)));
+    }
+
+    /** Seeks from one denied range to the next. */
+    private boolean hidesAny(OrderedTree<DirEntry> rows, AllowedNames allowed) {
+        Cursor<DirEntry> cursor = rows.from(row(prefix));
+        while (cursor.next() && cursor.value().key().startsWith(prefix)) {
+            byte[] key = cursor.value().key().array();
+            if (!Arrays.equals(allowed.firstAllowed(key), key)) {
+                return true;
+            }
+            byte[] denied = allowed.firstDenied(key);
+            if (denied == null) {
+                break;
+            }
+            cursor.seek(row(Bytes.wrap(denied)));
+        }
+        return false;
     }
 
     /** Returns whether the result includes the values of keys. */
