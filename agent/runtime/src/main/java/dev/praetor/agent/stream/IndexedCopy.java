@@ -3,12 +3,14 @@ package dev.praetor.agent.stream;
 import dev.praetor.agent.stream.SeenIndexes.Name;
 import dev.praetor.base.Lists;
 import dev.praetor.model.catalog.CheckServiceNode;
+import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.IndexedCheckServiceNodes;
 import dev.praetor.model.catalog.IndexedNodeServices;
 import dev.praetor.model.catalog.InstanceSet;
 import dev.praetor.model.catalog.Node;
 import dev.praetor.model.catalog.NodeServices;
 import dev.praetor.model.query.PreparedQueryExecuteResponse;
+import dev.praetor.model.query.PreparedQueryExecuteResponseBuilder;
 import dev.praetor.model.request.CatalogResponse;
 import dev.praetor.model.request.NodeSpecificRequest;
 import dev.praetor.model.request.QueryMeta;
@@ -30,7 +32,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * What DNS knows about one service, or one other name, at a single index. That is the state of the service's view if
  * it has one, and the results of its lookups. Anything at a newer index replaces all of it, so two tags of a service
- * never come from different times. Not thread-safe.
+ * never come from different times.
+ *
+ * <p>Reading a large result again for every change would cost far more than the change. So while any view of the service
+ * reports the changes, the copy keeps its results and omits the instances that have changed ({@link Witness}). It is
+ * read again only when enough have changed to pay for that. Not thread-safe.
  */
 final class IndexedCopy {
 
@@ -38,6 +44,11 @@ final class IndexedCopy {
     private static final int MAX_LOOKUPS = 256;
 
     private static final int ENTRY_BYTES = 320;
+
+    /** A result with a witness is read again after one change for this many of its instances. */
+    private static final int INSTANCES_PER_CHANGE = 16;
+
+    private static final long UNTIL_READ = Long.MAX_VALUE;
 
     /**
      * The subject of a copy.
@@ -85,12 +96,13 @@ final class IndexedCopy {
     private record Streamed(InstanceSet instances, long bytes, long receivedAt) {}
 
     /** @param nodes the nodes of the instances, as {@link WriteTarget#nodesOf} returns them */
-    private record Summary(List<Name> dependencies, int[] nodes) {}
+    private record Summary(Set<Name> dependencies, int[] nodes) {}
 
     private final Subject key;
     private final LinkedHashMap<Object, Lookup> lookups = new LinkedHashMap<>();
     private final Map<Object, Result> results = new HashMap<>();
     private @Nullable Streamed streamed;
+    private @Nullable Witness witness;
     private long index;
 
     /**
@@ -105,8 +117,8 @@ final class IndexedCopy {
     /** The number of the agent's last write that may have changed the content. */
     private long lastWrite;
 
-    /** Whether only a read can show what is current, because a write or a lower index has called that into question. */
-    private boolean doubted;
+    /** The index that a view must reach, because a write or a lower index has called the content into question. */
+    private long doubtedUntil;
 
     /** The highest index that has outdated the content. */
     private long required;
@@ -166,21 +178,27 @@ final class IndexedCopy {
         boolean isService = key.name() instanceof ViewKey;
         // Only a service's index follows all of its content. Other results are ordered by when they were requested.
         long through = isService && !sent.onLeader() ? at : Math.max(at, sent.seen());
+        if (value instanceof PreparedQueryExecuteResponse query && query.failovers() == 0) {
+            through = Math.max(through, newestLocalRow(instancesOf(query)));
+        }
         if (sent.writes() < lastWrite) {
             return true;
         }
         if (isService && at < index && through < currentThrough) {
-            doubted = true;
+            doubtedUntil = UNTIL_READ;
             return true;
         }
+        // LocalReads makes a service lookup show the agent's writes. Other lookups may come from a follower without
+        // them.
+        if (isService || sent.onLeader()) {
+            doubtedUntil = 0;
+        }
+        witness = null;
         boolean replaces = at != index || !isService;
         if (replaces) {
             clear(at);
         }
         currentThrough = Math.max(currentThrough, through);
-        // LocalReads makes a service lookup show the agent's writes. Other lookups may come from a follower without
-        // them.
-        doubted &= !isService && !sent.onLeader();
         Object identity = read.identity();
         Result previous = results.get(identity);
         long bytes =
@@ -188,6 +206,22 @@ final class IndexedCopy {
         results.put(identity, new Result(value, bytes, now));
         summary = null;
         return replaces || previous == null;
+    }
+
+    /** A prepared query has no index, but its server had applied the last write to each of its rows. */
+    private static long newestLocalRow(List<CheckServiceNode> instances) {
+        long newest = 0;
+        for (CheckServiceNode instance : instances) {
+            Node node = instance.node();
+            if (node != null && node.peerName().isEmpty() && instance.service() != null) {
+                newest = Math.max(newest, node.raftIndex().modifyIndex());
+                newest = Math.max(newest, instance.service().raftIndex().modifyIndex());
+                for (HealthCheck check : Lists.orEmpty(instance.checks())) {
+                    newest = Math.max(newest, check.raftIndex().modifyIndex());
+                }
+            }
+        }
+        return newest;
     }
 
     /** Takes the state of the service's view, which shares its instances with this copy. */
@@ -200,14 +234,65 @@ final class IndexedCopy {
             long bytes = streamed == null
                     ? HeapSize.of(state.instanceSet())
                     : streamed.bytes() + HeapSize.growth(streamed.instances(), state.instanceSet());
+            // Most events change a check, which leaves the set of nodes as it is.
+            Summary kept = streamed != null
+                            && summary != null
+                            && instances().size() == state.instances().size()
+                            && summary.dependencies().containsAll(namesOf(state.updated()))
+                    ? summary
+                    : null;
             clear(state.index());
             streamed = new Streamed(state.instanceSet(), bytes, now);
+            summary = kept;
         }
+    }
+
+    /**
+     * Takes the state of a view that cannot replace the results. Returns whether the copy's size has changed.
+     *
+     * @param events the number of changes since the previous call
+     * @param maxBytes the limit of the copy's size
+     */
+    boolean confirm(KnownInstances state, long events, long maxBytes) {
+        if (streamed != null
+                || state.index() <= Math.max(currentThrough, viewIndex())
+                || fewestInstances() <= INSTANCES_PER_CHANGE) {
+            return false;
+        }
+        if (witness == null) {
+            witness = new Witness(state, instances());
+        } else {
+            witness.advance(state, events);
+        }
+        if (bytes() > maxBytes) {
+            witness = null;
+        }
+        return true;
+    }
+
+    /** A protected result counts as empty, because the other instances decide whether it lists the failing ones. */
+    private int fewestInstances() {
+        return results.values().stream()
+                .mapToInt(result -> result.meta().isProtected() == null
+                        ? instancesOf(result.value()).size()
+                        : 0)
+                .min()
+                .orElse(0);
+    }
+
+    /** Returns the index of the last state of a view that the content reflects, or 0. */
+    private long viewIndex() {
+        return witness != null ? witness.index() : streamed != null ? index : 0;
+    }
+
+    private boolean isDoubted() {
+        return doubtedUntil > viewIndex();
     }
 
     private void clear(long at) {
         results.clear();
         streamed = null;
+        witness = null;
         summary = null;
         index = at;
         currentThrough = at;
@@ -230,7 +315,16 @@ final class IndexedCopy {
             return new Result(
                     HealthServiceNodes.response(matching.apply(streamed.instances()), meta), 0, streamed.receivedAt());
         }
-        return result;
+        if (result == null || witness == null) {
+            return result;
+        }
+        List<CheckServiceNode> confirmed = witness.confirmed(identity, instancesOf(result.value()));
+        Object value = result.value() instanceof PreparedQueryExecuteResponse query
+                ? PreparedQueryExecuteResponseBuilder.from(query)
+                        .nodes(confirmed)
+                        .build()
+                : new IndexedCheckServiceNodes(confirmed, result.meta());
+        return confirmed.isEmpty() ? null : new Result(value, 0, result.receivedAt());
     }
 
     /** Returns the result of a node lookup, if one of the instances is on that node. */
@@ -278,6 +372,10 @@ final class IndexedCopy {
         return only != null && only.value() instanceof PreparedQueryExecuteResponse query ? query.service() : "";
     }
 
+    Name serviceName() {
+        return Name.ofService(service(), key.name() instanceof ViewKey view && view.connect());
+    }
+
     boolean isAffectedBy(WriteTarget target) {
         if (!key.origin().isEmpty()) {
             return false;
@@ -289,13 +387,15 @@ final class IndexedCopy {
 
     /** Returns whether the content has a higher index, and then distrusts it until it is read again. */
     boolean doubtIfNewerThan(long seen) {
-        doubted |= index > seen;
-        return index > seen;
+        boolean isNewer = Math.max(index, viewIndex()) > seen;
+        doubtedUntil = isNewer ? UNTIL_READ : doubtedUntil;
+        return isNewer;
     }
 
-    void noteWrite(long number) {
+    /** @param at the index of the write, or 0 if that is unknown */
+    void noteWrite(long number, long at) {
         lastWrite = number;
-        doubted = true;
+        doubtedUntil = Math.max(doubtedUntil, at == 0 ? UNTIL_READ : at);
     }
 
     /** Returns whether the agent has seen or written something newer about the subject or one of its nodes. */
@@ -305,12 +405,12 @@ final class IndexedCopy {
             newest = Math.max(newest, seen.indexOf(name));
         }
         required = Math.max(newest, required > currentThrough ? required : 0);
-        return doubted || required > currentThrough;
+        return isDoubted() || required > Math.max(currentThrough, viewIndex());
     }
 
     /** Returns the services and nodes whose changes outdate this copy. Only the local datacenter's are tracked. */
-    List<Name> dependencies() {
-        return key.origin().isEmpty() ? summary().dependencies() : List.of();
+    Set<Name> dependencies() {
+        return key.origin().isEmpty() ? summary().dependencies() : Set.of();
     }
 
     private Summary summary() {
@@ -321,12 +421,9 @@ final class IndexedCopy {
         return summary;
     }
 
-    private List<Name> namesOf(List<CheckServiceNode> instances) {
+    private Set<Name> namesOf(List<CheckServiceNode> instances) {
         Set<Name> names = new HashSet<>();
-        names.add(
-                key.name() instanceof NodeSpecificRequest lookup
-                        ? Name.ofNode(lookup.node())
-                        : Name.ofService(service(), key.name() instanceof ViewKey view && view.connect()));
+        names.add(key.name() instanceof NodeSpecificRequest lookup ? Name.ofNode(lookup.node()) : serviceName());
         for (CheckServiceNode instance : instances) {
             if (instance.node() != null) {
                 names.add(Name.ofNode(instance.node().node()));
@@ -335,12 +432,13 @@ final class IndexedCopy {
                 names.add(Name.ofService(instance.service().service(), false));
             }
         }
-        return List.copyOf(names);
+        return names;
     }
 
     /** Returns the lookups that have no current result, and the budget for a refresh. */
     List<DnsRead<?, ?>> missing(SeenIndexes seen, long now) {
-        boolean outdated = isOutdated(seen);
+        boolean outdated =
+                isOutdated(seen) || (witness != null && witness.changes() * INSTANCES_PER_CHANGE >= fewestInstances());
         return lookups.entrySet().stream()
                 .filter(entry -> outdated || (streamed == null && !results.containsKey(entry.getKey())))
                 .filter(entry -> entry.getValue().budget().allowsRefresh(now))
@@ -351,11 +449,13 @@ final class IndexedCopy {
     /** Describes a refresh that is sent now. Only a service's index shows whether a follower's result is new enough. */
     Sent refresh(long writes, boolean onLeader) {
         return new Sent(
-                Math.max(required, currentThrough), writes, onLeader || doubted || !(key.name() instanceof ViewKey));
+                Math.max(required, currentThrough),
+                writes,
+                onLeader || isDoubted() || !(key.name() instanceof ViewKey));
     }
 
     long bytes() {
-        long bytes = ENTRY_BYTES + (streamed == null ? 0 : streamed.bytes());
+        long bytes = ENTRY_BYTES + (streamed == null ? 0 : streamed.bytes()) + (witness == null ? 0 : witness.bytes());
         for (Lookup lookup : lookups.values()) {
             bytes += lookup.bytes();
         }

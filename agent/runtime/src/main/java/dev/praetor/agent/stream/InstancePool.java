@@ -33,8 +33,8 @@ final class InstancePool implements MaterializedInstances.Store {
     /** The size in bytes of a table entry, with its key and counter. */
     private static final int ENTRY_BYTES = 80;
 
-    /** The size in bytes of an instance's place in the tree and the list of one view. */
-    private static final int ROW_BYTES = 48;
+    /** The size in bytes of an instance's place in the tree and the lists of one view. */
+    private static final int ROW_BYTES = 52;
 
     private static final long INSTANCE_BYTES = HeapSize.of(new CheckServiceNode(null, null, List.of()));
 

@@ -18,8 +18,10 @@ import dev.praetor.protocol.Router;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.rpc.delivery.ServerProbe;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -48,6 +50,10 @@ final class OutageCopies implements Calls.Observer, AutoCloseable {
 
     private static final Duration SWEEP_INTERVAL = Duration.ofMinutes(5);
 
+    /** The latest state of a service, and the number of instances that have changed since the last round of refreshes. */
+    private record Events(KnownInstances state, long count) {}
+
+    private final Map<SeenIndexes.Name, Events> events = new HashMap<>();
     private final BoundedCache<Subject, IndexedCopy> copies;
     private final Set<Subject> refreshing = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean refreshScheduled = new AtomicBoolean();
@@ -125,10 +131,27 @@ final class OutageCopies implements Calls.Observer, AutoCloseable {
     synchronized @Nullable Result current(DnsRead<?, ?> read) {
         Subject key = keyOf(read);
         IndexedCopy copy = copies.get(key);
-        Result result = copy == null || copy.isOutdated(seen) ? null : copy.result(read);
+        Result result = copy == null || isOutdated(copy) ? null : copy.result(read);
         return result == null && read.request() instanceof NodeSpecificRequest lookup
                 ? findNode(key, lookup.node())
                 : result;
+    }
+
+    private boolean isOutdated(IndexedCopy copy) {
+        confirm(copy);
+        return copy.isOutdated(seen);
+    }
+
+    private void confirm(IndexedCopy copy) {
+        Events latest = events.isEmpty() || !copy.key().origin().isEmpty() ? null : events.get(copy.serviceName());
+        if (latest != null && copy.confirm(latest.state(), latest.count(), maxCopyBytes)) {
+            store(copy);
+        }
+    }
+
+    private synchronized void confirmAll() {
+        copies.values().forEach(this::confirm);
+        events.clear();
     }
 
     /** A resolver follows the target of an SRV record with a node lookup, which it may never have made before. */
@@ -139,10 +162,8 @@ final class OutageCopies implements Calls.Observer, AutoCloseable {
             if (key.method().equals(HealthMethods.SERVICE_NODES.name())
                     && key.token().equals(lookup.token())
                     && key.origin().equals(lookup.origin())) {
-                Result found = copy.node(name);
-                if (found != null
-                        && (newest == null || found.receivedAt() - newest.receivedAt() > 0)
-                        && !copy.isOutdated(seen)) {
+                Result found = isOutdated(copy) ? null : copy.node(name);
+                if (found != null && (newest == null || found.receivedAt() - newest.receivedAt() > 0)) {
                     newest = found;
                 }
             }
@@ -177,7 +198,7 @@ final class OutageCopies implements Calls.Observer, AutoCloseable {
         boolean changed = copy.accept(read, value, sent, now);
         if (sent.writes() != writes.get() && (known == null || (changed && read.serviceRequest() != null))) {
             // A write overtook the lookup, so it was not compared with these instances.
-            copy.noteWrite(writes.get());
+            copy.noteWrite(writes.get(), 0);
         }
         store(copy);
         if (changed && !missing(copy).isEmpty()) {
@@ -203,8 +224,14 @@ final class OutageCopies implements Calls.Observer, AutoCloseable {
         }
     }
 
-    /** Takes the new state of a view, if DNS has resolved its service with the same token. */
+    /** Takes the new state of a view. It replaces the service's copy for the same token, and can confirm the others. */
     synchronized void streamed(ViewKey view, KnownInstances state) {
+        events.merge(
+                SeenIndexes.Name.ofService(view.service(), view.connect()),
+                new Events(state, Math.max(1, state.updated().size())),
+                (known, next) -> state.index() != known.state().index()
+                        ? new Events(state, known.count() + next.count())
+                        : known);
         IndexedCopy copy = copies.get(Subject.ofService(view, ""));
         if (copy != null) {
             copy.accept(state, agent.clock().nanoTime());
@@ -232,13 +259,15 @@ final class OutageCopies implements Calls.Observer, AutoCloseable {
             targets.stream()
                     .distinct()
                     .filter(target -> !target.equals(WriteTarget.EVERYTHING))
-                    .forEach(this::written);
+                    .forEach(target -> written(target, response.writeIndex()));
         }
     }
 
-    private synchronized void written(WriteTarget target) {
+    private synchronized void written(WriteTarget target, long index) {
         long number = writes.incrementAndGet();
-        copies.values().stream().filter(copy -> copy.isAffectedBy(target)).forEach(copy -> copy.noteWrite(number));
+        copies.values().stream()
+                .filter(copy -> copy.isAffectedBy(target))
+                .forEach(copy -> copy.noteWrite(number, index));
         scheduleRefresh();
     }
 
@@ -250,6 +279,7 @@ final class OutageCopies implements Calls.Observer, AutoCloseable {
 
     private void refreshAll() {
         refreshScheduled.set(false);
+        confirmAll();
         int started = 0;
         for (IndexedCopy copy : copies.values()) {
             List<DnsRead<?, ?>> reads = missing(copy);

@@ -108,8 +108,9 @@
  * rule for views would be too strict here: any unrelated change just before an outage would disable all of DNS. The price
  * is that a copy misses a removal that the agent saw only as a row missing from a list.
  *
- * <p>A refresh costs as much as the whole result, however small the change, so {@code RefreshBudget} paces those of large
- * results. If an outage begins during such a pause, the name gets SERVFAIL, as every name does in Consul.
+ * <p>A refresh costs as much as the whole result, however small the change. So a large copy stays in use while any view of
+ * its service has reached the newest index, without the instances that the view does not confirm ({@code Witness}).
+ * {@code RefreshBudget} paces the remaining refreshes of large results. If an outage finds a copy outdated, the name gets SERVFAIL, as every name does in Consul.
  *
  * <p>{@code DnsFallback} uses a copy only while {@code ServerOutage} finds that no server responds, so a reachable server
  * always decides what a token may see. A timeout on the read itself would break that, because a read is also slow if one

@@ -474,6 +474,107 @@ final class DnsFallbackTest {
         assertThat(resolveQuery(2300)).contains("has changed since");
     }
 
+    private static CheckServiceNode failed(CheckServiceNode instance) {
+        HealthCheck check =
+                new HealthCheckBuilder().checkId("up").status("critical").build();
+        return new CheckServiceNode(instance.node(), instance.service(), List.of(check));
+    }
+
+    /** Delivers the event of a view that has another token than DNS, and waits a second. */
+    private void stream(List<CheckServiceNode> instances, List<CheckServiceNode> updated) {
+        ViewKey view = new ViewKey("web", false, "other");
+        seen.note(view, ++index, updated);
+        copies.streamed(
+                view,
+                new KnownInstances(
+                        index,
+                        new InstanceSet(List.copyOf(instances), 0),
+                        updated,
+                        HeapPool.of(HeapShare.FOLLOWED_SERVICES, 0)));
+        timers.advance(Duration.ofSeconds(1));
+    }
+
+    /** Returns the IDs of the instances that a prepared query or a service resolves to, or an error. */
+    private String resolveIds(String kind, long millis) {
+        Function<List<CheckServiceNode>, String> ids = instances ->
+                instances.stream().map(each -> each.service().id()).toList().toString();
+        if (kind.equals("service")) {
+            ServiceSpecificRequest request = new ServiceSpecificRequestBuilder()
+                    .serviceName("web")
+                    .options(options)
+                    .build();
+            return within(millis, HealthMethods.SERVICE_NODES, request, found -> ids.apply(found.nodes()));
+        }
+        PreparedQueryExecuteRequest request = new PreparedQueryExecuteRequest(
+                "", "web", 0, false, QuerySourceCodec.ZERO, QuerySourceCodec.ZERO, options);
+        return within(millis, QueryMethods.EXECUTE, request, found -> ids.apply(found.nodes()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {320, 3200})
+    void whileAViewReportsTheChangesRefreshesFollowTheirNumber(int size) {
+        lookUpQueryOf(size);
+        List<CheckServiceNode> instances = instances(size);
+
+        for (int change = 0; change < 400; change++) {
+            stream(instances, instances.subList(0, 1));
+            assertThat(reads * size).as("instances read again").isLessThanOrEqualTo(16 * (change + 1));
+        }
+        assertThat(reads).isEqualTo(400 * 16 / size);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"query", "service"})
+    void aCopyOmitsTheInstancesThatAViewDoesNotConfirm(String kind) {
+        lookUpQueryOf(100);
+        List<CheckServiceNode> instances = new ArrayList<>(instances(100));
+        responses.put(HealthMethods.SERVICE_NODES, new IndexedCheckServiceNodes(instances(100), meta()));
+        resolveIds(kind, 0);
+        reads = 0;
+
+        instances.set(1, failed(instances.get(1)));
+        stream(instances, List.of(instances.get(1)));
+        instances.remove(2);
+        stream(instances, List.of());
+        assertThat(reads).isZero();
+        setAll(Health.KILLED);
+
+        assertThat(resolveIds(kind, 2300)).startsWith("[web0, web3, web4").endsWith("web99]");
+    }
+
+    @Test
+    void aCopyWithoutConfirmedInstancesIsNotServed() {
+        lookUpQueryOf(100);
+        setAll(Health.KILLED);
+        stream(instances(100).stream().map(DnsFallbackTest::failed).toList(), List.of());
+
+        assertThat(resolveIds("query", 2300)).contains("has changed since");
+    }
+
+    @Test
+    void aViewDoesNotConfirmWhatTheAgentLearnsAheadOfIt() {
+        lookUpQueryOf(100);
+        stream(instances(100), List.of());
+        seen.note(new ViewKey("web", false, "third"), index + 1, List.of());
+        setAll(Health.KILLED);
+
+        assertThat(resolveIds("query", 2300)).contains("has changed since");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, web99", "2, has changed since"})
+    void aViewConfirmsACopyOnlyIfItHasReachedTheAgentsWrite(int ahead, String expected) {
+        lookUpQueryOf(100);
+        setAll(Health.KILLED);
+        copies.responded(
+                CatalogMethods.DEREGISTER,
+                new DeregisterRequest("", "n1", "", "", "", new WriteRequest("")),
+                RpcResponse.written(true, index + ahead));
+        stream(instances(100).subList(2, 100), List.of());
+
+        assertThat(resolveIds("query", 2300)).contains(expected).doesNotContain("web1,");
+    }
+
     private void createCopyWithoutInstances() {
         responses.put(HealthMethods.SERVICE_NODES, new IndexedCheckServiceNodes(List.of(), meta()));
         ServiceSpecificRequest tagged = new ServiceSpecificRequestBuilder()
