@@ -3,6 +3,7 @@ package dev.praetor.state;
 import dev.praetor.base.Bytes;
 import dev.praetor.model.acl.rule.Authorizer;
 import dev.praetor.model.request.Paging;
+import dev.praetor.state.catalog.CountHealth;
 import dev.praetor.state.catalog.CountUsage;
 import dev.praetor.state.catalog.GetNodeInfo;
 import dev.praetor.state.catalog.GetNodeServices;
@@ -96,6 +97,7 @@ final class AllQueries {
         queries.add(new ListAllCheckServiceNodes(Scope.LOCAL));
         queries.add(new SummarizeCatalog());
         queries.add(new CountUsage());
+        queries.add(new CountHealth(Authorizer.everything(), true));
         queries.add(new ListReadableServices(Scope.LOCAL, RACK, Authorizer.everything()));
         for (List<String> names : List.of(List.<String>of(), List.of("web"))) {
             queries.add(new PageHealth(

@@ -28,7 +28,7 @@ public record ServiceDumpRequest(
     /** The same, with the instances that decide each service's state. */
     public static final String SERVICES_WITH_INSTANCES = "services-with-instances";
 
-    /** The number of services and nodes in each state of health. */
+    /** The number of services and nodes in each state of health. It ignores the kind, the peer and the filter. */
     public static final String HEALTH = "health";
 
     /** Creates a read of the instances themselves. */

@@ -220,15 +220,14 @@ final class Subscription<T> {
 
     @GuardedBy("evaluationLock")
     private Evaluation<T> evaluate(StateSnapshot snapshot, @Nullable Evaluation<T> existing) {
-        Indexed<T> found = query.run(snapshot);
         engine.countEvaluation();
-
-        if (existing != null
-                && existing.result().index() == found.index()
-                && Long.compareUnsigned(existing.snapshotIndex(), replacedAt) >= 0) {
-            return existing.validAt(snapshot.index());
+        if (existing == null || Long.compareUnsigned(existing.snapshotIndex(), replacedAt) < 0) {
+            return new Evaluation<>(snapshot.index(), query.run(snapshot), engine.newEncodings());
         }
-        return new Evaluation<>(snapshot.index(), found, engine.newEncodings());
+        Indexed<T> found = query.update(snapshot, existing.result().value(), existing.snapshotIndex());
+        return existing.result().index() == found.index()
+                ? existing.validAt(snapshot.index())
+                : new Evaluation<>(snapshot.index(), found, engine.newEncodings());
     }
 
     /** Registers the interest of a result that was evaluated on a snapshot. Returns whether the interest changed. */

@@ -11,12 +11,15 @@ import dev.praetor.model.acl.ACLTokenListStub;
 import dev.praetor.model.catalog.AllHealthRequest;
 import dev.praetor.model.catalog.HealthPage;
 import dev.praetor.model.catalog.IndexedServices;
+import dev.praetor.model.kv.KeyPageRequestBuilder;
 import dev.praetor.model.request.Paging;
 import dev.praetor.model.request.QueryOptionsBuilder;
+import dev.praetor.model.request.ServiceDumpRequestBuilder;
 import dev.praetor.protocol.AclMethods;
 import dev.praetor.protocol.CatalogMethods;
 import dev.praetor.protocol.HealthMethods;
 import dev.praetor.protocol.InternalMethods;
+import dev.praetor.protocol.KvMethods;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -116,6 +119,15 @@ class SmallResultsTest {
                                         .containsKey("s1")
                                         .doesNotContainKey("hidden"),
                         "overview", () -> acl.asRoot(InternalMethods.CATALOG_OVERVIEW, ""),
+                        "verdict",
+                                () -> acl.server.call(
+                                        InternalMethods.SERVICE_DUMP,
+                                        new ServiceDumpRequestBuilder()
+                                                .summary("health")
+                                                .options(new QueryOptionsBuilder()
+                                                        .token(partial)
+                                                        .build())
+                                                .build()),
                         "mesh gateways",
                                 () -> assertThat(acl.asRoot(
                                                         InternalMethods.SERVICE_DUMP,
@@ -159,6 +171,50 @@ class SmallResultsTest {
         addTokens(0, 1);
         acl.asRoot(AclMethods.POLICY_DELETE, "'PolicyID': '" + common.id() + "'");
         assertThat(tokens("'Policy': '" + common.id() + "'")).isEmpty();
+    }
+
+    @Test
+    void aFilteredTokenListFollowsUpdates() {
+        addTokens(0, 20);
+        ACLToken token = acl.token("'Policies': [{'ID': '%s'}]".formatted(rare.id()));
+        assertThat(tokens("'Policy': '" + rare.id() + "'")).hasSize(1);
+
+        acl.asRoot(
+                AclMethods.TOKEN_SET,
+                "'ACLToken': {'AccessorID': '%s', 'ServiceIdentities': [{'ServiceName': 'web'}]}"
+                        .formatted(token.accessorId()));
+        assertThat(tokens("'Policy': '" + rare.id() + "'")).isEmpty();
+        assertThat(tokens("'ServiceName': 'WEB'")).hasSize(1);
+
+        acl.asRoot(AclMethods.TOKEN_DELETE, "'TokenID': '" + token.accessorId() + "'");
+        assertThat(tokens("'ServiceName': 'web'")).isEmpty();
+        assertThat(tokens("'ServiceName': 'other'")).hasSize(20);
+    }
+
+    @Test
+    void aPageDoesNotRevealWhereHiddenKeysAre() {
+        for (String key : List.of("a/1", "a/2", "a/hidden", "a/y", "a/z", "b/1")) {
+            acl.asRoot(KvMethods.APPLY, "'Op': 'set', 'DirEnt': {'Key': '" + key + "'}");
+        }
+        String secret = acl.secret(
+                "key_prefix '' { policy = 'read' } key 'a/hidden' { policy = 'deny' } key 'b/0' { policy = 'deny' }");
+        for (String after : List.of("", "a/1", "a/h", "a/i", "a/z")) {
+            assertThat(isMarkedAsFiltered(secret, "a/", after)).as(after).isTrue();
+        }
+        assertThat(isMarkedAsFiltered(secret, "b/", "")).isFalse();
+    }
+
+    private boolean isMarkedAsFiltered(String secret, String prefix, String after) {
+        return acl.server
+                .call(
+                        KvMethods.PAGE,
+                        new KeyPageRequestBuilder()
+                                .prefix(Bytes.of(prefix))
+                                .paging(new Paging(Bytes.of(after), 1, false))
+                                .options(new QueryOptionsBuilder().token(secret).build())
+                                .build())
+                .meta()
+                .resultsFilteredByAcls();
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.praetor.state.acl;
 
+import dev.praetor.base.Lists;
 import dev.praetor.model.acl.ACLAuthMethod;
 import dev.praetor.model.acl.ACLAuthMethodCodec;
 import dev.praetor.model.acl.ACLBindingRule;
@@ -8,13 +9,16 @@ import dev.praetor.model.acl.ACLPolicy;
 import dev.praetor.model.acl.ACLPolicyCodec;
 import dev.praetor.model.acl.ACLRole;
 import dev.praetor.model.acl.ACLRoleCodec;
+import dev.praetor.model.acl.ACLTemplatedPolicy;
 import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.acl.ACLTokenCodec;
 import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.state.table.Index;
 import dev.praetor.state.table.KeyBuilder;
+import dev.praetor.state.table.Names;
 import dev.praetor.state.table.RowCodec;
 import dev.praetor.state.table.Table;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
@@ -39,6 +43,11 @@ public final class AclTables {
                     .number(token.expirationTime().getEpochSecond())
                     .name(token.accessorId())
                     .build());
+
+    /** Tokens by the {@linkplain #linkKey hash} of each policy, role, service and auth method, then by accessor ID. */
+    public static final Index<ACLToken> TOKENS_BY_LINK = TOKENS.multiIndex(token -> linksOf(token).stream()
+            .map(link -> new KeyBuilder(linkKey(link)).name(token.accessorId()).build())
+            .toList());
 
     public static final Table<ACLPolicy> POLICIES = new Table<>(
             15,
@@ -86,6 +95,25 @@ public final class AclTables {
     /** The key of an ID or a name. */
     public static byte[] key(String idOrName) {
         return new KeyBuilder().name(idOrName).build();
+    }
+
+    /** Returns a prefix in {@link #TOKENS_BY_LINK}. It is a hash, so readers must compare the links. */
+    public static byte[] linkKey(String idOrName) {
+        return new KeyBuilder().number(Names.lower(idOrName).hashCode()).build();
+    }
+
+    private static List<String> linksOf(ACLToken token) {
+        List<String> links = new ArrayList<>(List.of(token.authMethod()));
+        Lists.orEmpty(token.policies()).forEach(link -> links.add(link.id()));
+        Lists.orEmpty(token.roles()).forEach(link -> links.add(link.id()));
+        Lists.orEmpty(token.serviceIdentities()).forEach(identity -> links.add(identity.serviceName()));
+        for (ACLTemplatedPolicy templated : Lists.orEmpty(token.templatedPolicies())) {
+            if (templated.templateVariables() != null) {
+                links.add(templated.templateVariables().name());
+            }
+        }
+        links.removeIf(String::isEmpty);
+        return links;
     }
 
     /** The key of a secret in {@link #TOKENS_BY_SECRET}. */

@@ -119,6 +119,10 @@ public final class CatalogTables {
             .name(check.checkId())
             .build());
 
+    /** The checks that are not passing, by node and ID. */
+    static final Index<HealthCheck> FAILING_CHECKS =
+            CHECKS.unmeteredIndex(check -> check.isPassing() ? null : CHECKS.key(check));
+
     public static final Table<ServiceSummary> SERVICE_NAMES = new Table<>(
             7,
             "service_names",

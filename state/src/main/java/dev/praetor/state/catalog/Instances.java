@@ -22,9 +22,18 @@ final class Instances {
 
     /** The instances of a service, or its mesh endpoints, by node and ID. */
     static List<ServiceInstance> of(StateReader state, Scope scope, String name, boolean connect) {
+        return under(state, connect, new KeyBuilder(scope).name(name));
+    }
+
+    /** Like {@link #of}, for one local node. */
+    static List<ServiceInstance> onNode(StateReader state, String name, boolean connect, String node) {
+        return under(state, connect, new KeyBuilder().name(name).name(node));
+    }
+
+    private static List<ServiceInstance> under(StateReader state, boolean connect, KeyBuilder prefix) {
         return state.table(CatalogTables.SERVICES)
                 .rows(connect ? CatalogTables.SERVICES_BY_DESTINATION : CatalogTables.SERVICES_BY_NAME)
-                .prefix(new KeyBuilder(scope).name(name).build())
+                .prefix(prefix.build())
                 .toList();
     }
 

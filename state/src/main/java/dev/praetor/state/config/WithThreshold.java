@@ -2,6 +2,7 @@ package dev.praetor.state.config;
 
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.InstanceSet;
+import dev.praetor.model.wire.Unsigned;
 import dev.praetor.state.Indexed;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.interest.Query;
@@ -23,7 +24,15 @@ public record WithThreshold(Query<List<CheckServiceNode>> instances, String serv
 
     @Override
     public Indexed<InstanceSet> run(StateSnapshot snapshot) {
-        Indexed<List<CheckServiceNode>> found = instances.run(snapshot);
+        return withThreshold(snapshot, instances.run(snapshot));
+    }
+
+    @Override
+    public Indexed<InstanceSet> update(StateSnapshot snapshot, InstanceSet earlier, @Unsigned long since) {
+        return withThreshold(snapshot, instances.update(snapshot, earlier.instances(), since));
+    }
+
+    private Indexed<InstanceSet> withThreshold(StateSnapshot snapshot, Indexed<List<CheckServiceNode>> found) {
         double threshold = service.isEmpty() ? 0 : FindPolicies.threshold(snapshot, service);
         return new Indexed<>(found.index(), new InstanceSet(found.value(), threshold));
     }

@@ -2,42 +2,35 @@ package dev.praetor.state.gateway;
 
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.GatewayService;
-import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.state.Indexed;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.catalog.ImportedCatalog;
 import dev.praetor.state.catalog.ListAllCheckServiceNodes;
-import dev.praetor.state.catalog.ListChecksInState;
 import dev.praetor.state.config.ConfigTables;
 import dev.praetor.state.interest.Query;
 import dev.praetor.state.table.Interest;
 import dev.praetor.state.table.Scope;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Lists all service instances, and optionally the services of all gateways and the instances imported from all peers.
  *
  * @param kind the only kind of instance to list, or null for all
- * @param withChecks whether to list all local checks too, which includes those of nodes without instances
  */
-public record DumpServices(Scope scope, @Nullable String kind, boolean withGateways, boolean withChecks)
+public record DumpServices(Scope scope, @Nullable String kind, boolean withGateways)
         implements Query<DumpServices.Dump> {
 
     /** The result. */
-    public record Dump(List<CheckServiceNode> instances, List<GatewayService> gateways, List<HealthCheck> checks) {}
+    public record Dump(List<CheckServiceNode> instances, List<GatewayService> gateways) {}
 
     @Override
     public Indexed<Dump> run(StateSnapshot snapshot) {
         ListAllCheckServiceNodes listing = new ListAllCheckServiceNodes(scope, kind);
         Indexed<List<CheckServiceNode>> instances = listing.run(snapshot);
-        List<HealthCheck> checks = withChecks
-                ? new ListChecksInState("any", Map.of()).run(snapshot).value()
-                : List.of();
         if (!withGateways) {
-            return new Indexed<>(instances.index(), new Dump(instances.value(), List.of(), checks));
+            return new Indexed<>(instances.index(), new Dump(instances.value(), List.of()));
         }
         List<CheckServiceNode> all = new ArrayList<>(instances.value());
         ImportedCatalog.services(snapshot)
@@ -47,7 +40,7 @@ public record DumpServices(Scope scope, @Nullable String kind, boolean withGatew
                 Math.max(
                         snapshot.table(ConfigTables.ENTRIES).lastChange(),
                         snapshot.table(ImportedCatalog.SERVICES).lastChange()),
-                new Dump(all, GatewayLinks.all(snapshot), checks));
+                new Dump(all, GatewayLinks.all(snapshot)));
         return new Indexed<>(Math.max(instances.index(), dump.index()), dump.value());
     }
 

@@ -15,6 +15,15 @@ public interface Query<T> {
     /** Evaluates on any thread; the value is immutable and is shared between callers. */
     Indexed<T> run(StateSnapshot snapshot);
 
+    /**
+     * Returns the same as {@link #run}, but may reuse the unchanged parts of an earlier result.
+     *
+     * @param since the index of a snapshot on which the earlier result was valid
+     */
+    default Indexed<T> update(StateSnapshot snapshot, T earlier, @Unsigned long since) {
+        return run(snapshot);
+    }
+
     /** Returns the rows that the result depends on. See {@link #interestOf} if they depend on the state. */
     Interest interest();
 

@@ -7,6 +7,7 @@ import dev.praetor.model.catalog.ServiceNode;
 import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.config.entry.ServiceConfigEntry;
 import dev.praetor.model.config.gateway.TerminatingGatewayConfigEntry;
+import dev.praetor.model.wire.Unsigned;
 import dev.praetor.state.Indexed;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.catalog.CatalogTables;
@@ -24,6 +25,7 @@ import dev.praetor.state.table.StateReader;
 import dev.praetor.state.table.Table;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -71,6 +73,17 @@ public final class TerminatingGateways {
         }
 
         @Override
+        public Indexed<List<CheckServiceNode>> update(
+                StateSnapshot snapshot, List<CheckServiceNode> earlier, @Unsigned long since) {
+            // Gateways come last.
+            boolean hadGateway = !earlier.isEmpty()
+                    && isGateway(Objects.requireNonNull(earlier.getLast().service()));
+            return hadGateway || !gatewaysOf(snapshot, service).isEmpty()
+                    ? run(snapshot)
+                    : direct.update(snapshot, earlier, since);
+        }
+
+        @Override
         public Interest interest() {
             return direct.interest();
         }
@@ -102,9 +115,7 @@ public final class TerminatingGateways {
             Function<String, Query<List<T>>> instances,
             Predicate<T> isGateway) {
         Indexed<List<T>> result = direct.run(snapshot);
-        List<String> gateways = VirtualIps.isEnabled(snapshot)
-                ? GatewayLinks.gatewaysOf(snapshot, service, GatewayLinks.TERMINATING)
-                : List.of();
+        List<String> gateways = gatewaysOf(snapshot, service);
         if (gateways.isEmpty()) {
             return result;
         }
@@ -113,6 +124,12 @@ public final class TerminatingGateways {
                 .filter(isGateway)
                 .forEach(all::add));
         return new Indexed<>(result.index(), all);
+    }
+
+    private static List<String> gatewaysOf(StateSnapshot snapshot, String service) {
+        return VirtualIps.isEnabled(snapshot)
+                ? GatewayLinks.gatewaysOf(snapshot, service, GatewayLinks.TERMINATING)
+                : List.of();
     }
 
     public static boolean isGateway(NodeService service) {

@@ -3,7 +3,9 @@ package dev.praetor.state.table;
 import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.wire.Unsigned;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -24,6 +26,7 @@ public final class Table<R> {
     private final Function<R, byte[]> key;
     private final ToLongFunction<R> measure;
     private final List<Index<R>> indexes = new ArrayList<>();
+    private final Map<Index<R>, Function<R, List<byte[]>>> multipleKeys = new LinkedHashMap<>();
     private final List<RowCount<R>> counts = new ArrayList<>();
     private final Interest allLocalRows;
     private BiConsumer<Change<R>, Consumer<Interest>> narrowInterests = (change, visitor) -> {};
@@ -65,6 +68,13 @@ public final class Table<R> {
     public Index<R> unmeteredIndex(Function<R, byte @Nullable []> indexKey) {
         indexes.add(new Index<>(indexes.size(), indexKey, false));
         return indexes.getLast();
+    }
+
+    /** Like {@link #unmeteredIndex}, with any number of keys for a row. Each must stand for a part that the quota counts. */
+    public Index<R> multiIndex(Function<R, List<byte[]>> indexKeys) {
+        Index<R> index = unmeteredIndex(_ -> null);
+        multipleKeys.put(index, indexKeys);
+        return index;
     }
 
     /** Declares a count of the rows that meet a condition. Call this only while declaring the table. */
@@ -142,6 +152,10 @@ public final class Table<R> {
 
     List<RowCount<R>> counts() {
         return counts;
+    }
+
+    Map<Index<R>, Function<R, List<byte[]>>> multipleKeys() {
+        return multipleKeys;
     }
 
     List<Index<R>> indexes() {

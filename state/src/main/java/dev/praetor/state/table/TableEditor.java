@@ -44,6 +44,7 @@ public final class TableEditor<R> implements TableReader<R> {
         byte[] key = table.key(row);
         R before = rows.put(key, row);
         recount(before, row);
+        replaceMultipleKeys(before, row);
         heapBytes += HeapSize.growth(before, row) + (before == null ? table.keyBytes(key) : 0);
         for (Index<R> each : table.indexes()) {
             ArtEditor<R> indexEditor = indexes.get(each.position());
@@ -78,6 +79,7 @@ public final class TableEditor<R> implements TableReader<R> {
         frozen = null;
         lastChange = index;
         recount(before, null);
+        replaceMultipleKeys(before, null);
         heapBytes -= HeapSize.of(before) + table.keyBytes(key);
         for (Index<R> each : table.indexes()) {
             byte[] keyBefore = each.key(before);
@@ -87,6 +89,21 @@ public final class TableEditor<R> implements TableReader<R> {
             }
         }
         return before;
+    }
+
+    private void replaceMultipleKeys(@Nullable R before, @Nullable R after) {
+        if (table.multipleKeys().isEmpty()) {
+            return;
+        }
+        table.multipleKeys().forEach((index, keys) -> {
+            ArtEditor<R> entries = indexes.get(index.position());
+            if (before != null) {
+                keys.apply(before).forEach(entries::remove);
+            }
+            if (after != null) {
+                keys.apply(after).forEach(key -> entries.put(key, after));
+            }
+        });
     }
 
     private void recount(@Nullable R before, @Nullable R after) {

@@ -16,6 +16,9 @@ public final class Cursor<V> {
     private int[] slots = new int[8];
     private int depth;
 
+    /** Branches with a lower mark are skipped. */
+    long minMark = Long.MIN_VALUE;
+
     /** The entry to visit before the branches. */
     private @Nullable Leaf pending;
 
@@ -105,7 +108,11 @@ public final class Cursor<V> {
                     current = leaf;
                     return true;
                 }
-                case Inner inner -> push(inner, BEFORE);
+                case Inner inner -> {
+                    if (inner.mark >= minMark) {
+                        push(inner, BEFORE);
+                    }
+                }
             }
         }
         current = null;

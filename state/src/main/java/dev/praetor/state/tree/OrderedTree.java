@@ -31,6 +31,13 @@ public abstract sealed class OrderedTree<V> permits ArtTree, ArtEditor {
         return Cursor.prefix(root(), prefix);
     }
 
+    /** Like {@link #prefix}, but may skip the entries whose measure is below a minimum. */
+    public final Cursor<V> prefix(byte[] prefix, long minMeasure) {
+        Cursor<V> cursor = prefix(prefix);
+        cursor.minMark = minMeasure;
+        return cursor;
+    }
+
     /** All entries whose key is the bound or comes after it, in order. */
     public final Cursor<V> from(byte[] bound) {
         return Cursor.from(root(), bound);

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,11 +38,12 @@ record Change(
         int start = 0;
         int shorter = Math.min(before.size(), after.size());
         // Unchanged rows are the same objects, so skipping the common prefix and suffix is fast.
-        while (start < shorter && before.get(start).equals(after.get(start))) {
+        while (start < shorter && Objects.equals(before.get(start), after.get(start))) {
             start++;
         }
         int end = 0;
-        while (end < shorter - start && before.get(before.size() - 1 - end).equals(after.get(after.size() - 1 - end))) {
+        while (end < shorter - start
+                && Objects.equals(before.get(before.size() - 1 - end), after.get(after.size() - 1 - end))) {
             end++;
         }
         Map<Key, CheckServiceNode> known = new LinkedHashMap<>();
@@ -51,7 +53,7 @@ record Change(
         List<Change> upserts = new ArrayList<>();
         for (CheckServiceNode instance : after.subList(start, after.size() - end)) {
             CheckServiceNode previous = known.remove(Key.of(instance));
-            if (!instance.equals(previous)) {
+            if (!Objects.equals(instance, previous)) {
                 boolean renamed = previous != null && !serviceOf(previous).equals(serviceOf(instance));
                 upserts.add(new Change(instance, false, renamed ? previous : null));
             }

@@ -9,12 +9,14 @@ import dev.praetor.grpc.subscribe.SubscribeProto.ServiceHealthUpdate;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.wire.Unsigned;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The client side of a subscription: a service's instances, materialized from the server's events (wire-grpc.md section
@@ -46,6 +48,10 @@ public final class MaterializedInstances {
     private final TreeMap<CheckServiceNode, CheckServiceNode> instances = new TreeMap<>(IDENTITY);
     private final List<CheckServiceNode> updated = new ArrayList<>();
     private final Store store;
+
+    /** The same instances in {@link #ORDER}. A snapshot is sorted once, when it is first read. */
+    private @Nullable List<CheckServiceNode> ordered;
+
     private @Unsigned long index;
     private boolean complete;
     private double threshold;
@@ -147,6 +153,12 @@ public final class MaterializedInstances {
             instances.put(kept, kept);
             updated.add(kept);
         }
+        if (ordered != null && previous != null) {
+            ordered.remove(Collections.binarySearch(ordered, previous, ORDER));
+        }
+        if (ordered != null && !removed) {
+            ordered.add(-1 - Collections.binarySearch(ordered, instance, ORDER), updated.getLast());
+        }
         if (previous != null) {
             store.release(previous);
         }
@@ -156,6 +168,7 @@ public final class MaterializedInstances {
     public void clear() {
         instances.values().forEach(store::release);
         instances.clear();
+        ordered = null;
         updated.clear();
         complete = false;
     }
@@ -177,6 +190,10 @@ public final class MaterializedInstances {
 
     /** Returns the current instances, sorted by node and service ID. */
     public List<CheckServiceNode> instances() {
-        return instances.values().stream().sorted(ORDER).toList();
+        if (ordered == null) {
+            ordered = new ArrayList<>(instances.values());
+            ordered.sort(ORDER);
+        }
+        return Collections.unmodifiableList(new ArrayList<>(ordered));
     }
 }

@@ -1,5 +1,6 @@
 package dev.praetor.server.endpoint.acl;
 
+import dev.praetor.base.Bytes;
 import dev.praetor.base.Lists;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.acl.ACLPolicy;
@@ -136,10 +137,10 @@ final class TokenReads {
         if (!request.role().isEmpty()) {
             AclIds.require(request.role(), "token");
         }
-        long filters = Stream.of(request.policy(), request.role(), request.authMethod(), request.serviceName())
+        List<String> links = Stream.of(request.policy(), request.role(), request.authMethod(), request.serviceName())
                 .filter(filter -> !filter.isEmpty())
-                .count();
-        if (filters > 1) {
+                .toList();
+        if (links.size() > 1) {
             throw new RpcException("can only filter by one of policy, role, serviceName, or methodName at a time");
         }
         TokenFilter requested = new TokenFilter(
@@ -151,7 +152,13 @@ final class TokenReads {
                 permissions.allows(Resource.ACL, Access.WRITE, ""));
         return watches.read(
                 Read.listing(
-                                new ListAclRows<>(AclTables.TOKENS, null, requested),
+                                links.isEmpty()
+                                        ? new ListAclRows<>(AclTables.TOKENS, null, requested)
+                                        : new ListAclRows<>(
+                                                AclTables.TOKENS,
+                                                AclTables.TOKENS_BY_LINK,
+                                                Bytes.wrap(AclTables.linkKey(links.getFirst())),
+                                                requested),
                                 (tokens, meta) -> new ACLTokenListResponse(stubs(tokens, requested.secrets()), meta))
                         .authorizedFor(permissions),
                 request.options());

@@ -12,7 +12,6 @@ import dev.praetor.model.catalog.ServiceSummaries;
 import dev.praetor.model.filter.Filter;
 import dev.praetor.model.request.QueryMetaCodec;
 import dev.praetor.model.request.ServiceDumpRequest;
-import dev.praetor.model.verdict.CatalogHealth;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.dispatch.ServiceMethod;
@@ -22,6 +21,7 @@ import dev.praetor.server.watch.AclFilter;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.ViewRule;
 import dev.praetor.server.watch.Watches;
+import dev.praetor.state.catalog.CountHealth;
 import dev.praetor.state.gateway.DumpServices;
 import dev.praetor.state.table.Scope;
 import java.util.List;
@@ -38,11 +38,13 @@ public record InternalServiceDump(Watches watches)
 
     @Override
     public Reply<RpcResponse<IndexedNodesWithGateways>> call(ServiceDumpRequest request, Permissions permissions) {
+        if (request.summary().equals(ServiceDumpRequest.HEALTH)) {
+            return countHealth(request, permissions);
+        }
         DumpServices query = new DumpServices(
                 Scope.ofPeer(request.peerName()),
                 request.useServiceKind() ? request.serviceKind() : null,
-                !request.nodesOnly() && request.peerName().isEmpty(),
-                request.summary().equals(ServiceDumpRequest.HEALTH));
+                !request.nodesOnly() && request.peerName().isEmpty());
         Contents contents =
                 new Contents(Filters.expression(request.options(), CheckServiceNodeSelectors.ALL), request.summary());
         return watches.read(
@@ -53,6 +55,20 @@ public record InternalServiceDump(Watches watches)
                                         .meta(meta)
                                         .build())
                         .withAclFilter(permissions, READABLE),
+                request.options());
+    }
+
+    private Reply<RpcResponse<IndexedNodesWithGateways>> countHealth(
+            ServiceDumpRequest request, Permissions permissions) {
+        Authorizer authorizer = permissions.authorizer();
+        return watches.read(
+                Read.listing(
+                                new CountHealth(authorizer, AclFilters.canReadImported(authorizer)),
+                                (found, meta) -> new IndexedNodesWithGatewaysBuilder()
+                                        .health(found.counts())
+                                        .meta(meta.filteredByAcls(found.incomplete() && permissions.hasToken()))
+                                        .build())
+                        .authorizedFor(permissions),
                 request.options());
     }
 
@@ -72,11 +88,9 @@ public record InternalServiceDump(Watches watches)
                                 && authorizer.allows(
                                         Resource.SERVICE,
                                         Access.READ,
-                                        link.service().name())),
-                AclFilters.CHECKS.visible().apply(authorizer, all.checks()));
+                                        link.service().name())));
         return visible.instances().size() == all.instances().size()
                         && visible.gateways().size() == all.gateways().size()
-                        && visible.checks().size() == all.checks().size()
                 ? all
                 : visible;
     }
@@ -90,11 +104,6 @@ public record InternalServiceDump(Watches watches)
             List<CheckServiceNode> instances = Filters.keep(dump.instances(), expression);
             IndexedNodesWithGatewaysBuilder summarized = new IndexedNodesWithGatewaysBuilder();
             return switch (summary) {
-                case ServiceDumpRequest.HEALTH ->
-                    summarized
-                            .health(CatalogHealth.ofInstances(instances, dump.checks())
-                                    .counts())
-                            .build();
                 case ServiceDumpRequest.SERVICES, ServiceDumpRequest.SERVICES_WITH_INSTANCES ->
                     summarized
                             .summaries(ServiceSummaries.of(
