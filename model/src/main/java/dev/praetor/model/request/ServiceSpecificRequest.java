@@ -1,5 +1,6 @@
 package dev.praetor.model.request;
 
+import dev.praetor.model.wire.Addition;
 import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Inline;
 import java.util.List;
@@ -8,6 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A read about the instances of one service.
+ *
+ * @param summarize true if a topology or a gateway's dump should have summaries instead of instances; otherwise null
  */
 @GoStruct("ServiceSpecificRequest")
 public record ServiceSpecificRequest(
@@ -26,5 +29,6 @@ public record ServiceSpecificRequest(
         boolean connect,
         boolean ingress,
         boolean mergeCentralConfig,
-        @Inline QueryOptions options)
+        @Inline QueryOptions options,
+        @Addition @Nullable Boolean summarize)
         implements AddressedRead {}

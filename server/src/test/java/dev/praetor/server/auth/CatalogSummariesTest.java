@@ -1,17 +1,30 @@
 package dev.praetor.server.auth;
 
+import dev.praetor.model.config.EntryReader;
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.model.catalog.HealthCounts;
 import dev.praetor.model.catalog.IndexedNodesWithGateways;
 import dev.praetor.model.catalog.ServiceSummaries;
 import dev.praetor.model.catalog.ServiceSummary;
+import dev.praetor.model.config.ConfigEntryRequest;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.request.ServiceDumpRequestBuilder;
+import dev.praetor.model.request.ServiceSpecificRequest;
+import dev.praetor.model.request.ServiceSpecificRequestBuilder;
+import dev.praetor.model.request.WriteRequest;
 import dev.praetor.model.wire.MsgpackReader;
 import dev.praetor.model.wire.MsgpackWriter;
 import dev.praetor.protocol.CatalogMethods;
+import dev.praetor.protocol.ConfigMethods;
+import dev.praetor.protocol.GatewayMethods;
 import dev.praetor.protocol.InternalMethods;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.SidecarMethods;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -90,5 +103,47 @@ class CatalogSummariesTest {
                 .isEqualTo(ServiceSummaries.of(read(narrow, ""), true))
                 .extracting(ServiceSummary::instanceCount)
                 .containsExactly(1);
+    }
+
+    private <R> R read(Method<ServiceSpecificRequest, R> method, String service, @Nullable Boolean summarize) {
+        var request = new ServiceSpecificRequestBuilder()
+                .serviceName(service)
+                .summarize(summarize)
+                .options(new QueryOptionsBuilder().token(AclServer.ROOT).build())
+                .build();
+        var codec = method.replyCodec();
+        return MsgpackReader.decode(MsgpackWriter.encode(acl.server.call(method, request), codec), codec);
+    }
+
+    private <R> long bytesOf(Method<ServiceSpecificRequest, R> method, String service) {
+        return MsgpackWriter.sizeOf(read(method, service, true), method.replyCodec());
+    }
+
+    @Test
+    void theNeighborsOfAServiceAndOfAGatewayAreSummarized() {
+        acl.asRoot(CatalogMethods.REGISTER, """
+            'Node': 'n1', 'Address': '10.0.0.1', 'Service': {'Service': 'app-proxy', 'Kind': 'connect-proxy', 'Port': 1,
+            'Proxy': {'DestinationServiceName': 'app', 'Upstreams': [{'DestinationName': 'web', 'LocalBindPort': 2}]}}
+            """);
+        acl.server.call(
+                ConfigMethods.APPLY,
+                new ConfigEntryRequest("", "upsert", EntryReader.read(Map.of("Kind", "terminating-gateway", "Name", "edge", "Services", List.of(Map.of("Name", "web")))), new WriteRequest(AclServer.ROOT)));
+        IntStream.range(0, 10).forEach(number -> register("n1", "web", number, "passing"));
+        long topology = bytesOf(SidecarMethods.SERVICE_TOPOLOGY, "app");
+        long gateway = bytesOf(GatewayMethods.GATEWAY_SERVICE_DUMP, "edge");
+
+        IntStream.range(10, 100).forEach(number -> register("n1", "web", number, "passing"));
+
+        assertThat(bytesOf(SidecarMethods.SERVICE_TOPOLOGY, "app")).isLessThan(topology + 10);
+        assertThat(bytesOf(GatewayMethods.GATEWAY_SERVICE_DUMP, "edge")).isLessThan(gateway + 10);
+        assertThat(read(SidecarMethods.SERVICE_TOPOLOGY, "app", true).serviceTopology())
+                .isEqualTo(read(SidecarMethods.SERVICE_TOPOLOGY, "app", null)
+                        .serviceTopology()
+                        .summarized());
+        assertThat(read(GatewayMethods.GATEWAY_SERVICE_DUMP, "edge", null).dump())
+                .hasSize(100);
+        assertThat(read(GatewayMethods.GATEWAY_SERVICE_DUMP, "edge", true).summaries())
+                .extracting(ServiceSummary::instanceCount)
+                .containsExactly(100);
     }
 }

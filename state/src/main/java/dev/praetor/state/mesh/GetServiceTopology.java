@@ -76,7 +76,9 @@ public record GetServiceTopology(String service, String gatewayKind, boolean def
                 gatewayKind.isEmpty() ? protocol(snapshot) : gatewayProtocol(snapshot),
                 !own.isEmpty() && own.stream().allMatch(GetServiceTopology::isTransparent),
                 upstreams,
-                downstreams);
+                downstreams,
+                null,
+                null);
         long index = TABLES.stream()
                 .mapToLong(table -> snapshot.table(table).lastChange())
                 .max()

@@ -11,6 +11,7 @@ import dev.praetor.model.catalog.IndexedServiceDump;
 import dev.praetor.model.catalog.ServiceInfo;
 import dev.praetor.model.intention.IndexedIntentions;
 import dev.praetor.model.intention.IntentionQueryRequest;
+import dev.praetor.model.request.QueryMetaCodec;
 import dev.praetor.model.request.ServiceSpecificRequest;
 import dev.praetor.protocol.GatewayMethods;
 import dev.praetor.protocol.RpcException;
@@ -21,6 +22,7 @@ import dev.praetor.server.endpoint.Filters;
 import dev.praetor.server.endpoint.intention.IntentionPermissions;
 import dev.praetor.server.watch.AclFilter;
 import dev.praetor.server.watch.Read;
+import dev.praetor.server.watch.ViewRule;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.gateway.DumpGatewayServices;
 import dev.praetor.state.gateway.ListGatewayIntentions;
@@ -56,9 +58,20 @@ record GatewayReads(Watches watches) {
 
     Reply<RpcResponse<IndexedServiceDump>> instances(ServiceSpecificRequest request, Permissions permissions) {
         return watches.read(
-                Read.listing(new DumpGatewayServices(required(request.serviceName())), IndexedServiceDump::new)
+                Read.listing(
+                                new DumpGatewayServices(required(request.serviceName())),
+                                new Summarizing(request.summarize() != null),
+                                (found, meta) -> new IndexedServiceDump(found.dump(), meta, found.summaries()))
                         .withAclFilter(permissions, INSTANCES),
                 request.options());
+    }
+
+    private record Summarizing(boolean enabled) implements ViewRule<List<ServiceInfo>, IndexedServiceDump> {
+        @Override
+        public IndexedServiceDump apply(List<ServiceInfo> rows) {
+            IndexedServiceDump dump = new IndexedServiceDump(rows, QueryMetaCodec.ZERO, null);
+            return enabled ? dump.summarized() : dump;
+        }
     }
 
     Reply<RpcResponse<IndexedIntentions>> intentions(IntentionQueryRequest request, Permissions permissions) {

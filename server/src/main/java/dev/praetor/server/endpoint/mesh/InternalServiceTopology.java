@@ -18,6 +18,7 @@ import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.AclFilters;
 import dev.praetor.server.watch.AclFilter;
 import dev.praetor.server.watch.Read;
+import dev.praetor.server.watch.ViewRule;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.config.FindEntries;
 import dev.praetor.state.gateway.GatewayLinks;
@@ -50,10 +51,18 @@ record InternalServiceTopology(Watches watches, Consensus consensus, boolean def
         return watches.read(
                 Read.listing(
                                 new GetServiceTopology(request.serviceName(), kind, defaultAllow),
+                                new Summarizing(request.summarize() != null),
                                 (topology, meta) ->
                                         new IndexedServiceTopology(topology, meta.resultsFilteredByAcls(), meta))
                         .withAclFilter(permissions, READABLE),
                 request.options());
+    }
+
+    private record Summarizing(boolean enabled) implements ViewRule<ServiceTopology, ServiceTopology> {
+        @Override
+        public ServiceTopology apply(ServiceTopology topology) {
+            return enabled ? topology.summarized() : topology;
+        }
     }
 
     private static ServiceTopology readable(Authorizer authorizer, ServiceTopology all) {
@@ -65,7 +74,9 @@ record InternalServiceTopology(Watches watches, Consensus consensus, boolean def
                 all.metricsProtocol(),
                 all.transparentProxy(),
                 byName(authorizer, all.upstreamSources()),
-                byName(authorizer, all.downstreamSources()));
+                byName(authorizer, all.downstreamSources()),
+                null,
+                null);
         return visible.equals(all) ? all : visible;
     }
 

@@ -2,7 +2,6 @@ package dev.praetor.agent.http.handler.ui;
 
 import dev.praetor.model.catalog.GatewaySummary;
 import dev.praetor.model.catalog.ServiceSummary;
-import dev.praetor.model.catalog.ServiceSummaryAccumulator;
 import dev.praetor.model.mesh.IntentionDecision;
 import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.OmitEmpty;
@@ -32,12 +31,10 @@ record NeighborSummary(
         String source,
         IntentionDecision intention) {
 
-    static NeighborSummary of(
-            String name, ServiceSummaryAccumulator accumulator, String source, IntentionDecision intention) {
-        ServiceSummary summary = accumulator.summary(name);
+    static NeighborSummary of(ServiceSummary summary, String source, IntentionDecision intention) {
         return new NeighborSummary(
                 summary.kind(),
-                name,
+                summary.name(),
                 summary.datacenter(),
                 summary.tags(),
                 summary.nodes(),

@@ -108,8 +108,7 @@ final class Topology {
             String name = entry.getKey();
             if (names.contains(name) && !entry.getValue().kind().equals(ServiceSummaryAccumulator.PROXY)) {
                 summaries.add(NeighborSummary.of(
-                        name,
-                        entry.getValue(),
+                        entry.getValue().summary(name),
                         registered.contains(name) ? ServiceTopology.REGISTRATION : ServiceTopology.DEFAULT_ALLOW,
                         ALLOWED));
             }

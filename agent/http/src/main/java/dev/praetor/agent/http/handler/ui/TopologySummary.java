@@ -1,7 +1,7 @@
 package dev.praetor.agent.http.handler.ui;
 
-import dev.praetor.model.catalog.CheckServiceNode;
-import dev.praetor.model.catalog.ServiceSummaries;
+import dev.praetor.base.Lists;
+import dev.praetor.model.catalog.ServiceSummary;
 import dev.praetor.model.catalog.ServiceSummaryAccumulator;
 import dev.praetor.model.mesh.IndexedServiceTopology;
 import dev.praetor.model.mesh.IntentionDecision;
@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,13 +37,18 @@ record TopologySummary(
     private static final Set<String> HIDDEN_KINDS = Set.of(ServiceSummaryAccumulator.PROXY, "terminating-gateway");
 
     static TopologySummary of(IndexedServiceTopology response, String datacenter) {
-        ServiceTopology topology = Objects.requireNonNullElse(response.serviceTopology(), ServiceTopologyCodec.ZERO);
+        ServiceTopology topology = Objects.requireNonNullElse(response.serviceTopology(), ServiceTopologyCodec.ZERO)
+                .summarized();
         return new TopologySummary(
                 topology.metricsProtocol(),
                 topology.transparentProxy(),
-                neighbors(topology.upstreams(), topology.upstreamSources(), topology.upstreamDecisions(), datacenter),
                 neighbors(
-                        topology.downstreams(),
+                        topology.upstreamSummaries(),
+                        topology.upstreamSources(),
+                        topology.upstreamDecisions(),
+                        datacenter),
+                neighbors(
+                        topology.downstreamSummaries(),
                         topology.downstreamSources(),
                         topology.downstreamDecisions(),
                         datacenter),
@@ -50,25 +56,25 @@ record TopologySummary(
     }
 
     private static List<NeighborSummary> neighbors(
-            @Nullable List<CheckServiceNode> instances,
+            @Nullable List<ServiceSummary> summaries,
             @Nullable Map<String, String> sources,
             @Nullable Map<String, IntentionDecision> decisions,
             String datacenter) {
-        // Older servers list a native instance twice.
-        SortedMap<String, ServiceSummaryAccumulator> accumulators = ServiceSummaries.accumulate(
-                instances == null ? List.of() : instances.stream().distinct().toList());
+        SortedMap<String, ServiceSummary> byName = new TreeMap<>();
+        Lists.orEmpty(summaries).forEach(summary -> byName.put(summary.name(), summary));
         orEmpty(sources).forEach((name, source) -> {
             if (source.equals(ServiceTopology.ROUTING_CONFIG)) {
-                accumulators.putIfAbsent(name, ServiceSummaryAccumulator.withoutInstances(datacenter));
+                byName.putIfAbsent(
+                        name,
+                        ServiceSummaryAccumulator.withoutInstances(datacenter).summary(name));
             }
         });
-        return accumulators.entrySet().stream()
-                .filter(each -> !HIDDEN_KINDS.contains(each.getValue().kind()))
-                .map(each -> NeighborSummary.of(
-                        each.getKey(),
-                        each.getValue(),
-                        orEmpty(sources).getOrDefault(each.getKey(), ""),
-                        orEmpty(decisions).getOrDefault(each.getKey(), IntentionDecisionCodec.ZERO)))
+        return byName.values().stream()
+                .filter(summary -> !HIDDEN_KINDS.contains(summary.kind()))
+                .map(summary -> NeighborSummary.of(
+                        summary,
+                        orEmpty(sources).getOrDefault(summary.name(), ""),
+                        orEmpty(decisions).getOrDefault(summary.name(), IntentionDecisionCodec.ZERO)))
                 .sorted(Comparator.comparing(neighbor -> neighbor.source().equals(ServiceTopology.ROUTING_CONFIG)))
                 .toList();
     }

@@ -8,12 +8,13 @@ import dev.praetor.agent.http.JsonLists;
 import dev.praetor.agent.http.QueryMetaHeaders;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
+import dev.praetor.base.Lists;
 import dev.praetor.base.reply.Reply;
-import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.GatewayService;
+import dev.praetor.model.catalog.IndexedServiceDump;
 import dev.praetor.model.catalog.ServiceInfo;
-import dev.praetor.model.catalog.ServiceSummaries;
-import dev.praetor.model.catalog.ServiceSummaryAccumulator;
+import dev.praetor.model.catalog.ServiceSummary;
+import dev.praetor.model.catalog.ServiceSummaryBuilder;
 import dev.praetor.model.intention.IntentionCodec;
 import dev.praetor.model.intention.IntentionMatchEntry;
 import dev.praetor.model.intention.IntentionQueryMatch;
@@ -30,6 +31,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -47,15 +49,13 @@ record UiGateway(Api api, List<String> domains) {
                 .datacenter(common.datacenter(request))
                 .options(common.options(request))
                 .serviceName(gateway(request))
+                .summarize(true)
                 .build();
         return withFallback(
                 request,
                 api.call(GatewayMethods.GATEWAY_SERVICE_DUMP, call, request)
                         .map(response -> Response.json(JsonLists.encode(
-                                        summaries(
-                                                Objects.requireNonNullElse(
-                                                        response.value().dump(), List.of()),
-                                                call.datacenter()),
+                                        summaries(response.value().summarized(), call.datacenter()),
                                         LinkedServiceSummaryCodec.INSTANCE))
                                 .with(QueryMetaHeaders.headers(response.value().meta()))));
     }
@@ -92,25 +92,24 @@ record UiGateway(Api api, List<String> domains) {
                 reply.otherwise(cause -> GatewayFallback.emptyList(api, request, cause, QueryMetaHeaders::headers)));
     }
 
-    private List<LinkedServiceSummary> summaries(List<ServiceInfo> dump, String datacenter) {
-        // An instance is listed once for each listener that exposes it.
-        SortedMap<String, ServiceSummaryAccumulator> services = ServiceSummaries.accumulate(dump.stream()
-                .map(each -> new CheckServiceNode(each.node(), each.service(), each.checks()))
-                .distinct()
-                .toList());
+    private List<LinkedServiceSummary> summaries(IndexedServiceDump dump, String datacenter) {
+        SortedMap<String, ServiceSummary> services = new TreeMap<>();
+        Lists.orEmpty(dump.summaries()).forEach(summary -> services.put(summary.name(), summary));
         Map<String, Set<String>> addresses = new HashMap<>();
-        for (ServiceInfo instance : dump) {
+        for (ServiceInfo instance : Lists.orEmpty(dump.dump())) {
             GatewayService link = instance.gatewayService();
             if (link != null) {
-                services.computeIfAbsent(link.service().name(), _ -> new ServiceSummaryAccumulator());
+                services.computeIfAbsent(
+                        link.service().name(),
+                        name -> new ServiceSummaryBuilder().name(name).build());
                 addresses
                         .computeIfAbsent(link.service().name(), _ -> new LinkedHashSet<>())
                         .addAll(addresses(link, datacenter));
             }
         }
         List<LinkedServiceSummary> summaries = new ArrayList<>();
-        services.forEach((name, service) -> summaries.add(
-                LinkedServiceSummary.of(service.summary(name), List.copyOf(addresses.getOrDefault(name, Set.of())))));
+        services.forEach((name, service) ->
+                summaries.add(LinkedServiceSummary.of(service, List.copyOf(addresses.getOrDefault(name, Set.of())))));
         return summaries;
     }
 

@@ -49,6 +49,7 @@ record UiServiceTopology(Api api) implements Handler {
                 .datacenter(common.datacenter(request))
                 .serviceName(service)
                 .serviceKind(kind)
+                .summarize(true)
                 .options(options)
                 .build();
         return QueryMetaHeaders.onFailure(api.call(SidecarMethods.SERVICE_TOPOLOGY, call, request)
