@@ -175,4 +175,12 @@ public final class CatalogReads {
     static boolean matches(@Nullable Map<String, String> meta, Map<String, String> filter) {
         return filter.isEmpty() || (meta != null && meta.entrySet().containsAll(filter.entrySet()));
     }
+
+    /** Returns the checks that are not passing, in a new list. */
+    static List<HealthCheck> failingChecks(StateReader state) {
+        return state.table(CatalogTables.CHECKS)
+                .rows(CatalogTables.FAILING_CHECKS)
+                .prefix(Scope.LOCAL.prefix())
+                .toList();
+    }
 }

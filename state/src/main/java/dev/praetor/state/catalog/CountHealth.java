@@ -41,10 +41,7 @@ public record CountHealth(Authorizer authorizer, boolean withImported) implement
 
     @Override
     public Indexed<Result> run(StateSnapshot snapshot) {
-        List<HealthCheck> failing = snapshot.table(CatalogTables.CHECKS)
-                .rows(CatalogTables.FAILING_CHECKS)
-                .prefix(Scope.LOCAL.prefix())
-                .toList();
+        List<HealthCheck> failing = CatalogReads.failingChecks(snapshot);
         Sample sample = new Sample(snapshot);
         for (HealthCheck check : failing) {
             ServiceInstance owner = CatalogReads.service(snapshot, check.node(), check.serviceId());

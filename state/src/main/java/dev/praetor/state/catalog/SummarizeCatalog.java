@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -35,8 +36,10 @@ public record SummarizeCatalog() implements Query<CatalogSummary> {
         Set<Owner> critical = new HashSet<>();
         Cursor<HealthCheck> all = snapshot.table(CatalogTables.CHECKS).rows().prefix(Scope.LOCAL.prefix());
         while (all.next()) {
-            HealthCheck check = all.value();
-            checks.computeIfAbsent(check.name(), _ -> new Count(0)).add(check.status());
+            checks.computeIfAbsent(all.value().name(), _ -> new Count(0)).add(HealthCheck.PASSING);
+        }
+        for (HealthCheck check : CatalogReads.failingChecks(snapshot)) {
+            Objects.requireNonNull(checks.get(check.name())).demote(check.status());
             if (check.isCritical() || check.status().equals(HealthCheck.WARNING)) {
                 (check.isCritical() ? critical : warning)
                         .add(new Owner(Names.lower(check.node()), Names.lower(check.serviceId())));
