@@ -112,6 +112,16 @@ public final class Evaluator implements Reader {
         return value;
     }
 
+    /** Returns whether the earlier evaluator has a key's value, and all inputs that it was derived from are equal here. */
+    public boolean hasEqualInputs(Key<?> key) {
+        Evaluator other = Objects.requireNonNull(earlier);
+        if (!(key instanceof Derived<?>)) {
+            return outcome(key).equals(other.outcome(key));
+        }
+        List<Key<?>> read = other.reads.get(key);
+        return read != null && read.stream().allMatch(this::hasEqualInputs);
+    }
+
     /** Stops at the first difference, because the computation might not read the later keys anymore. */
     private boolean hasEqualReads(Key<?> key, Evaluator other) {
         List<Key<?>> read = other.reads.get(key);

@@ -1,6 +1,7 @@
 package dev.praetor.mesh.dryrun;
 
 import dev.praetor.base.memory.Budget;
+import dev.praetor.envoy.input.Input;
 import dev.praetor.envoy.input.Proxy;
 import dev.praetor.envoy.proxy.ProxyKey;
 import dev.praetor.envoy.resource.Evaluator;
@@ -33,6 +34,7 @@ final class ProxyComparison {
     private final Evaluator before;
     private final Evaluator after;
     private final Budget budget;
+    private final boolean onlyTrafficRules;
 
     /** Proxies share resources, and a comparison decodes both versions. */
     private final Map<Versions, ResourceChange> diffs = new HashMap<>();
@@ -40,7 +42,9 @@ final class ProxyComparison {
     private record Versions(
             @Nullable Resource before, @Nullable Resource after) {}
 
-    ProxyComparison(SnapshotInputs before, SnapshotInputs after, Budget budget) {
+    /** @param onlyTrafficRules whether the states differ only in routers, splitters, resolvers and intentions */
+    ProxyComparison(SnapshotInputs before, SnapshotInputs after, boolean onlyTrafficRules, Budget budget) {
+        this.onlyTrafficRules = onlyTrafficRules;
         this.budget = budget;
         this.before = new Evaluator(key -> charged(before.get(key)), budget);
         this.after = this.before.with(key -> charged(after.get(key)));
@@ -106,6 +110,14 @@ final class ProxyComparison {
     ProxyChange compare(ServiceInstance proxy) {
         ProxyKey key = new ProxyKey(proxy.node(), proxy.service().id());
         Version from = Version.of(before, key);
+        // A sidecar's manifest lists the clusters of its chains, so it has read every chain that its resources can
+        // read.
+        if (onlyTrafficRules
+                && proxy.service().kind().equals(Proxy.SIDECAR)
+                && after.hasEqualInputs(key)
+                && after.hasEqualInputs(new Input.Intentions(service(proxy)))) {
+            return null;
+        }
         Version to = Version.of(after, key);
         List<ResourceChange> changes = new ArrayList<>();
         for (ResourceType type : ResourceType.values()) {

@@ -10,11 +10,17 @@ import dev.praetor.model.acl.rule.Authorizer;
 import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.config.batch.ProxyChange;
 import dev.praetor.model.config.batch.ProxyImpact;
+import dev.praetor.model.config.chain.ServiceResolverConfigEntry;
+import dev.praetor.model.config.chain.ServiceRouterConfigEntry;
+import dev.praetor.model.config.chain.ServiceSplitterConfigEntry;
+import dev.praetor.model.config.entry.ConfigEntry;
+import dev.praetor.model.config.intention.ServiceIntentionsConfigEntry;
 import dev.praetor.server.endpoint.config.ImpactAnalyzer;
 import dev.praetor.server.endpoint.config.StoredNames;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.catalog.ServiceInstance;
+import dev.praetor.state.config.ConfigTables;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -29,6 +35,12 @@ public final class ProxyImpactAnalyzer implements ImpactAnalyzer {
     private static final int MAX_RESOURCE_CHANGES = 5000;
     private static final Set<String> KINDS = Set.of(
             Proxy.SIDECAR, Proxy.API_GATEWAY, Proxy.INGRESS_GATEWAY, Proxy.MESH_GATEWAY, Proxy.TERMINATING_GATEWAY);
+
+    private static final Set<String> TRAFFIC_RULES = Set.of(
+            ServiceRouterConfigEntry.KIND,
+            ServiceSplitterConfigEntry.KIND,
+            ServiceResolverConfigEntry.KIND,
+            ServiceIntentionsConfigEntry.KIND);
 
     private final long maxBytes;
 
@@ -48,6 +60,7 @@ public final class ProxyImpactAnalyzer implements ImpactAnalyzer {
         ProxyComparison comparison = new ProxyComparison(
                 new SnapshotInputs(before, before, environment, caller),
                 new SnapshotInputs(after, before, environment, caller),
+                otherEntries(before).equals(otherEntries(after)),
                 Budget.of(maxBytes, "the memory for the dry run", HeapShare.REMEDY));
         List<ProxyChange> changes = new ArrayList<>();
         int checked = 0;
@@ -78,6 +91,12 @@ public final class ProxyImpactAnalyzer implements ImpactAnalyzer {
                 .thenComparing(ProxyChange::node)
                 .thenComparing(ProxyChange::id));
         return new ProxyImpact(changes, checked, proxies.size() - checked);
+    }
+
+    private static List<ConfigEntry> otherEntries(StateSnapshot state) {
+        return state.table(ConfigTables.ENTRIES).rows().prefix(new byte[0]).toList().stream()
+                .filter(entry -> !TRAFFIC_RULES.contains(entry.kind()))
+                .toList();
     }
 
     private static boolean mayRead(Authorizer caller, ServiceInstance proxy, StateSnapshot state) {

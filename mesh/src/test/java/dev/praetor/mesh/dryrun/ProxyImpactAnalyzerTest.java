@@ -3,6 +3,7 @@ package dev.praetor.mesh.dryrun;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.base.memory.HeapShare;
+import dev.praetor.build.AllocatedBytes;
 import dev.praetor.model.acl.rule.Authorizer;
 import dev.praetor.model.acl.rule.RuleSet;
 import dev.praetor.model.acl.rule.RulesException;
@@ -35,6 +36,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -108,6 +110,41 @@ class ProxyImpactAnalyzerTest {
     void anUnrelatedEntryChangesNothing() {
         assertThat(impact(state(protocol("db", "http")), protocol("other", "grpc"), Authorizer.everything()))
                 .isEqualTo(new ProxyImpact(List.of(), 1, 0));
+    }
+
+    private static ConfigEntry timeout(String service) {
+        return entry("service-resolver", service, Map.of("RequestTimeout", "3s"));
+    }
+
+    private static ConfigEntry denial(String service) {
+        return entry(
+                "service-intentions", service, Map.of("Sources", List.of(Map.of("Name", "other", "Action", "deny"))));
+    }
+
+    @Test
+    void aTrafficRuleChangesTheSidecarsThatUseIt() {
+        StateSnapshot before =
+                state(protocol("db", "http"), entry("service-resolver", "db", Map.of("ConnectTimeout", "5s")));
+
+        assertThat(changes(impact(before, timeout("db"), Authorizer.everything())))
+                .extracting(ResourceChange::type)
+                .containsExactly("route");
+        assertThat(changes(impact(before, denial("web"), Authorizer.everything())))
+                .extracting(ResourceChange::type)
+                .containsExactly("listener");
+    }
+
+    @Test
+    void aTrafficRuleBuildsNoResourcesForOtherSidecars() {
+        StateSnapshot before = state(protocol("db", "http"));
+        ToLongFunction<ConfigEntry> work = written -> AllocatedBytes.by(() -> assertThat(
+                        impact(before, written, Authorizer.everything()).proxies())
+                .isEmpty());
+
+        long buildingOnce = work.applyAsLong(protocol("other", "grpc"));
+
+        assertThat(work.applyAsLong(timeout("other"))).isLessThan(buildingOnce * 2 / 3);
+        assertThat(work.applyAsLong(denial("other"))).isLessThan(buildingOnce * 2 / 3);
     }
 
     /** Returns a state with a gateway named edge, the native services web and db, and the entries. */

@@ -1,7 +1,5 @@
 package dev.praetor.server.auth;
 
-import dev.praetor.model.config.EntryReader;
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.model.catalog.HealthCounts;
@@ -9,6 +7,7 @@ import dev.praetor.model.catalog.IndexedNodesWithGateways;
 import dev.praetor.model.catalog.ServiceSummaries;
 import dev.praetor.model.catalog.ServiceSummary;
 import dev.praetor.model.config.ConfigEntryRequest;
+import dev.praetor.model.config.EntryReader;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.request.ServiceDumpRequestBuilder;
 import dev.praetor.model.request.ServiceSpecificRequest;
@@ -23,6 +22,7 @@ import dev.praetor.protocol.InternalMethods;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.SidecarMethods;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -127,7 +127,17 @@ class CatalogSummariesTest {
             """);
         acl.server.call(
                 ConfigMethods.APPLY,
-                new ConfigEntryRequest("", "upsert", EntryReader.read(Map.of("Kind", "terminating-gateway", "Name", "edge", "Services", List.of(Map.of("Name", "web")))), new WriteRequest(AclServer.ROOT)));
+                new ConfigEntryRequest(
+                        "",
+                        "upsert",
+                        EntryReader.read(Map.of(
+                                "Kind",
+                                "terminating-gateway",
+                                "Name",
+                                "edge",
+                                "Services",
+                                List.of(Map.of("Name", "web")))),
+                        new WriteRequest(AclServer.ROOT)));
         IntStream.range(0, 10).forEach(number -> register("n1", "web", number, "passing"));
         long topology = bytesOf(SidecarMethods.SERVICE_TOPOLOGY, "app");
         long gateway = bytesOf(GatewayMethods.GATEWAY_SERVICE_DUMP, "edge");
