@@ -1,19 +1,23 @@
 package dev.praetor.cli.command.status;
 
 import dev.praetor.cli.client.AclFiltering;
-import dev.praetor.cli.client.AgentResponse;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.command.history.Change;
 import dev.praetor.cli.format.Fields;
+import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The changes around a failure, newest first. The latest ones are not enough, because a busy cluster soon buries the
@@ -29,13 +33,14 @@ record Changes(String subject, String failedAt, List<Write> before, List<Write> 
     static final Changes NONE = new Changes("", "", List.of(), List.of());
 
     private static final String PART = "changes";
-    private static final String KINDS = "key,node,service,config,token,policy,role,auth-method,binding-rule,restore";
-
-    /** What 0.9.0, 0.8.0 and earlier releases accept. */
-    private static final List<String> KINDS_BY_RELEASE = List.of(KINDS + ",trial,maintenance", KINDS + ",trial", KINDS);
+    private static final String KINDS =
+            "key,node,service,config,token,policy,role,auth-method,binding-rule,restore,trial,maintenance";
 
     private static final int SHOWN = 5;
     private static final int PAGE_SIZE = 4 * SHOWN;
+
+    /** A service needs longer pages, because most records concern something else. */
+    private static final int SERVICE_PAGE_SIZE = 100;
 
     /**
      * One record of a write.
@@ -44,8 +49,9 @@ record Changes(String subject, String failedAt, List<Write> before, List<Write> 
      */
     record Write(Change change, boolean hasMore) {}
 
-    static Changes read(Reads reads, String subject, String failedAt) {
-        List<Change> latest = page(reads, "");
+    /** @param scope null for the whole datacenter */
+    static Changes read(Reads reads, @Nullable ServiceScope scope, String subject, String failedAt) {
+        List<Change> latest = page(reads, scope, "");
         if (failedAt.isEmpty()) {
             return new Changes("", "", List.of(), fold(latest));
         }
@@ -55,36 +61,34 @@ record Changes(String subject, String failedAt, List<Write> before, List<Write> 
                 .filter(change -> time(Fields.text(change.fields(), "Time")).isAfter(end))
                 .toList();
         return new Changes(
-                subject, failedAt, fold(after.isEmpty() ? latest : page(reads, end.toString())), fold(after));
+                subject, failedAt, fold(after.isEmpty() ? latest : page(reads, scope, end.toString())), fold(after));
     }
 
-    private static List<Change> page(Reads reads, String until) {
-        try {
-            AgentResponse response = request(reads, KINDS_BY_RELEASE, until);
-            if (reads.filtering(response) != AclFiltering.NONE) {
-                reads.miss("all changes", Reads.HIDDEN);
-            }
-            return response.objects().stream().map(Change::new).toList();
-        } catch (ClientException e) {
-            reads.miss(until.isEmpty() ? PART : "earlier " + PART, e);
-            return List.of();
-        }
-    }
-
-    private static AgentResponse request(Reads reads, List<String> kinds, String until) throws ClientException {
-        Target target = new Target("/v1/praetor/history")
-                .with("kind", kinds.getFirst())
-                .with("limit", String.valueOf(PAGE_SIZE))
+    private static List<Change> page(Reads reads, @Nullable ServiceScope scope, String until) {
+        Supplier<Target> all = () -> new Target("/v1/praetor/history")
+                .with("kind", KINDS)
+                .with("limit", String.valueOf(scope == null ? PAGE_SIZE : SERVICE_PAGE_SIZE))
                 .with("collapse", "")
                 .withIfSet("until", until);
+        List<Reads.Pending> requests = Stream.concat(
+                        Stream.of(all.get()), scope == null ? Stream.of() : scope.narrow(all))
+                .map(reads::start)
+                .toList();
+        List<Change> changes = new ArrayList<>();
         try {
-            return reads.start(target).get();
-        } catch (ClientException e) {
-            if (e.status() != 400 || kinds.size() == 1) {
-                throw e;
+            if (reads.filtering(requests.getFirst().get()) != AclFiltering.NONE) {
+                reads.miss("all changes", Reads.HIDDEN);
             }
-            return request(reads, kinds.subList(1, kinds.size()), until);
+            for (Reads.Pending request : requests) {
+                request.get().objects().forEach(record -> changes.add(new Change(record)));
+            }
+        } catch (ClientException e) {
+            reads.miss(until.isEmpty() ? PART : "earlier " + PART, e);
         }
+        changes.removeIf(change -> scope != null && !scope.concerns(change));
+        changes.sort(Comparator.comparing((Change change) -> new BigDecimal(Fields.number(change.fields(), "Index")))
+                .reversed());
+        return changes;
     }
 
     /** Keeps one record of each write, and the newest of each object and author, so that neither can fill the list. */

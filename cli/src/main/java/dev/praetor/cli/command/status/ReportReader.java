@@ -61,9 +61,9 @@ record ReportReader(Reads reads, String service, ClusterReader servers) {
         }
         CatalogHealth health = CatalogHealth.EMPTY;
         Coverage coverage = Coverage.ALL;
+        List<Map<String, @Nullable Object>> more = List.of();
         // If ACLs hide a service, the request for its proxies is denied.
         if (isOverview || !found.isEmpty()) {
-            List<Map<String, @Nullable Object>> more = List.of();
             try {
                 AgentResponse response = details.get();
                 more = response.objects();
@@ -77,7 +77,8 @@ record ReportReader(Reads reads, String service, ClusterReader servers) {
         List<Failure> failures = worstFailures(health);
         Map<FailingCheck, Explanation> explanations = Explanation.read(
                 reads, failures.stream().flatMap(Failure::checks).toList());
-        Changes changes = changesAround(failures, explanations);
+        Changes changes = changesAround(
+                isOverview ? null : ServiceScope.read(reads, service, found, more), failures, explanations);
         List<Map<String, @Nullable Object>> rejections = rejections(reports);
         Report.Cluster cluster = servers.finish();
         return new Report(
@@ -117,7 +118,8 @@ record ReportReader(Reads reads, String service, ClusterReader servers) {
      * Reads the changes around one of the worst failures. In the overview, that is the newest, because an old one is
      * rarely the incident. Among one service's instances, it is the first.
      */
-    private Changes changesAround(List<Failure> failures, Map<FailingCheck, Explanation> explanations) {
+    private Changes changesAround(
+            @Nullable ServiceScope scope, List<Failure> failures, Map<FailingCheck, Explanation> explanations) {
         Function<Failure, String> time = failure ->
                 explanations.getOrDefault(failure.cause(), Explanation.NONE).firstSeen();
         Comparator<Failure> oldestFirst = Comparator.comparing(time);
@@ -126,8 +128,8 @@ record ReportReader(Reads reads, String service, ClusterReader servers) {
                         && !time.apply(failure).isEmpty())
                 .min(Comparator.comparing(Failure::state)
                         .thenComparing(service.isEmpty() ? oldestFirst.reversed() : oldestFirst))
-                .map(failure -> Changes.read(reads, failure.cause().subject(), time.apply(failure)))
-                .orElseGet(() -> Changes.read(reads, "", ""));
+                .map(failure -> Changes.read(reads, scope, failure.cause().subject(), time.apply(failure)))
+                .orElseGet(() -> Changes.read(reads, scope, "", ""));
     }
 
     private List<Map<String, @Nullable Object>> rejections(Reads.Pending request) {

@@ -143,6 +143,24 @@ final class StatusCommandTest {
     }
 
     @Test
+    void showsOnlyTheChangesThatConcernAService() {
+        instance("a", "web", "passing", "");
+        put("/v1/kv/web/port", "1");
+        IntStream.range(0, 110).forEach(i -> put("/v1/kv/noise/" + i, "x"));
+        agent.put("/v1/acl/policy?token=root", """
+            {"Name": "shop-team", "Rules": "service \\"web\\" { policy = \\"read\\" }"}\
+            """);
+        token("unrelated");
+        instance("b", "web-admin", "passing", "");
+        put("/v1/kv/web-admin/port", "1");
+
+        assertThat(status("root").out()).contains("web-admin", "create  token");
+        assertThat(status("root", "web").out())
+                .contains("policy shop-team", "key web/port", "service web (web on a)")
+                .doesNotContain("noise", "create  token", "web-admin", "node b");
+    }
+
+    @Test
     void namesTheAuthorAndReasonOfEachDrain() {
         instance("a", "web", "passing", "");
         instance("b", "web", "passing", "");
