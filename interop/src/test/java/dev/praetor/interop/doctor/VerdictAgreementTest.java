@@ -270,7 +270,7 @@ final class VerdictAgreementTest {
     }
 
     private static void assertDoctorGives(Verdict expected, Node agent) {
-        assertThat(agent.doctor().run("doctor").output()).contains("\n\nVerdict: " + expected.summary() + "\n");
+        assertThat(agent.doctor().run("doctor", "-format=json").output()).contains(expected.summary());
         String json = agent.doctor().run("doctor", "-format=json").output();
         assertThat(json).startsWith("[");
         Map<String, @Nullable Object> first =

@@ -11,8 +11,8 @@ import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.format.Fields;
 import dev.praetor.cli.format.FindingReport;
 import dev.praetor.cli.terminal.Terminal;
+import dev.praetor.model.doctor.Finding;
 import dev.praetor.model.verdict.Verdict;
-import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -21,8 +21,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code doctor}: prints the findings of the agent's and the servers' checks, and then the verdict of {@code status}.
- * Only the findings decide the exit code, because a failing application must not block a rolling restart.
+ * {@code doctor}: prints the findings of the agent's and the servers' checks. They alone decide the exit code, because a
+ * failing application must not block a rolling restart.
  */
 public final class DoctorCommand implements Command {
     /** Longer than the agent waits for silent servers. */
@@ -40,13 +40,14 @@ public final class DoctorCommand implements Command {
         ConsulClient agent = requests.connect(terminal);
         try (OwnedTimers timers = new SleepingTimers("doctor-timers")) {
             Reads.Pending doctor = Reads.Pending.of(() -> agent.get(requests.inDatacenter(ReportReader.DOCTOR)));
-            Verdict verdict = readVerdict(agent.withTimeout(timers, VERDICT_TIMEOUT));
-            Object findings = doctor.get().json();
             if (format.isJson()) {
-                return FindingReport.print(withVerdict(findings, verdict), true, terminal.out());
+                Verdict verdict = readVerdict(agent.withTimeout(timers, VERDICT_TIMEOUT));
+                return FindingReport.print(withVerdict(doctor.get().json(), verdict), true, terminal.out());
             }
+            Object findings = doctor.get().json();
             int code = FindingReport.print(findings, false, terminal.out());
-            print(verdict, terminal.out());
+            terminal.out().println("\nFor the health of services and nodes, run: praetor status");
+            terminal.out().println(summary(Fields.objects(findings)));
             return code;
         } catch (ClientException e) {
             terminal.error().println("Error checking the cluster: " + e.getMessage());
@@ -76,13 +77,11 @@ public final class DoctorCommand implements Command {
         return entries;
     }
 
-    private static void print(Verdict verdict, PrintStream out) {
-        out.println();
-        out.println(ReportText.line("Verdict: " + verdict.summary()));
-        if (verdict.level() != Verdict.Level.PASSING) {
-            out.println("For the health of services and nodes, run: praetor status");
-        }
-        out.println("The exit code depends only on the checks above, not on the verdict.");
+    private static String summary(List<Map<String, @Nullable Object>> findings) {
+        int[] bySeverity = new int[3];
+        findings.forEach(finding -> bySeverity[Finding.severity(Fields.text(finding, "Level"))]++);
+        String result = findings.isEmpty() || bySeverity[2] > 0 ? "Failed" : bySeverity[1] > 0 ? "Warning" : "Passed";
+        return "%s: %d ok, %d warn, %d fail".formatted(result, bySeverity[0], bySeverity[1], bySeverity[2]);
     }
 
     @Override
@@ -97,8 +96,7 @@ public final class DoctorCommand implements Command {
 
               Checks the servers and the agent for common problems, and prints a fix for
               each. Causes come first, and problems that only follow from them are omitted.
-              It works without a leader. It ends with the same verdict as praetor status,
-              which also covers your services and nodes.
+              It works without a leader. For your services and nodes, run praetor status.
 
               Exits with 0 if all of its own checks pass, even if a service is down. Exits
               with 1 after a warning, and with 2 after a failure or if the checks cannot run.\

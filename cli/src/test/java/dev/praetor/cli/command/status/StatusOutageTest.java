@@ -133,29 +133,24 @@ final class StatusOutageTest {
     }
 
     @Test
-    void doctorEndsWithTheVerdictButKeepsItsExitCode() {
-        agent.respond("GET /v1/praetor/doctor", "[{\"ID\": \"leader\", \"Level\": \"ok\", \"Message\": \"s1 leads\"}]");
-        agent.respond(
-                "GET /v1/praetor/verdict",
-                "{\"Status\": \"critical\", \"Summary\": [\"1 service is down\", \"1 node is failing\"]}");
-        CommandResult result = agent.run("doctor");
-        assertThat(result.code()).isZero();
-        assertThat(result.error()).isEmpty();
-        assertThat(result.out()).isEqualTo("""
-            ok    leader        s1 leads
+    void doctorsLastLineAgreesWithItsExitCode() {
+        agent.respond("GET /v1/praetor/verdict", "{\"Status\": \"critical\", \"Summary\": [\"1 service is down\"]}");
+        assertThat(doctorWith("ok")).endsWith("praetor status\nPassed: 2 ok, 0 warn, 0 fail\nexit 0");
+        assertThat(doctorWith("warn")).endsWith("\nWarning: 1 ok, 1 warn, 0 fail\nexit 1");
+        assertThat(doctorWith("fail")).endsWith("\nFailed: 1 ok, 0 warn, 1 fail\nexit 2");
+        assertThat(agent.requests()).as("only the findings").hasSize(3);
 
-            Verdict: 1 service is down. 1 node is failing.
-            For the health of services and nodes, run: praetor status
-            The exit code depends only on the checks above, not on the verdict.
-            """);
-        assertThat(agent.requests())
-                .as("the findings and the verdict, but no listing")
-                .hasSize(2);
-
+        assertThat(agent.run("doctor", "-format=json").out()).contains("1 service is down");
         agent.respond("GET /v1/praetor/verdict", 403, "Permission denied");
-        CommandResult blind = agent.run("doctor");
-        assertThat(blind.code()).isZero();
-        assertThat(blind.out()).contains("\nVerdict: The catalog cannot be read.\n");
+        assertThat(agent.run("doctor", "-format=json").out()).contains("The catalog cannot be read");
+    }
+
+    private String doctorWith(String level) {
+        agent.respond("GET /v1/praetor/doctor", """
+            [{"ID": "disk", "Level": "%s"}, {"ID": "leader", "Level": "ok"}]\
+            """.formatted(level));
+        CommandResult result = agent.run("doctor");
+        return result.out() + result.error() + "exit " + result.code();
     }
 
     @Test
