@@ -37,7 +37,10 @@ final class CommandsPageTest {
                         "## Shared flags\n\nThe connection flags select the agent and the token:\n")
                 .append(flagTable(new ClientFlags().flags().help()))
                 .append("\nMany commands also accept some or all of the scope flags:\n")
-                .append(flagTable(scope.serverFlags().and(scope.tenancyFlags()).help()))
+                .append(flagTable(scope.serverFlags().help()))
+                .append("\n"
+                        + "Commands accept `-namespace` and `-partition` where Consul does, but their help omits"
+                        + " them. Praetor has only the `default` namespace and partition.\n")
                 .append("\n## All commands\n\n")
                 .append(CommandNames.subcommands("").stream()
                         .map(name -> "[`%s`](#%s)".formatted(name, name))
@@ -58,6 +61,14 @@ final class CommandsPageTest {
             all.addAll(options);
         }
         assertThat(all).extracting(Option::name).contains("-recurse", "-prune", "-node-meta=<key:value>");
+    }
+
+    @Test
+    void helpBeginsWithTheCommandsOwnFlags() {
+        assertThat(Commands.create("kv sync").help()).containsSubsequence("\n  -yes\n", "\n  -http-addr=");
+        assertThat(CommandNames.descendants(""))
+                .allSatisfy(
+                        name -> assertThat(Commands.create(name).help()).doesNotContain("-namespace=", "-partition="));
     }
 
     @Test

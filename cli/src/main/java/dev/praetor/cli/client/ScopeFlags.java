@@ -35,7 +35,7 @@ public final class ScopeFlags {
         return serverFlags;
     }
 
-    /** {@code -namespace} and {@code -partition}. */
+    /** {@code -namespace} and {@code -partition}, which only scripts for Consul need. Help texts omit them. */
     public FlagSet tenancyFlags() {
         return tenancyFlags;
     }

@@ -134,6 +134,6 @@ public final class ScopedRequests {
 
     /** Builds the command's help text. */
     public String help(String description) {
-        return Help.of(description, client.flags().and(serverFlags), commandFlags.and(tenants));
+        return Help.of(description, client.flags().and(serverFlags), commandFlags);
     }
 }

@@ -8,7 +8,7 @@ public final class Help {
     private Help() {}
 
     /**
-     * Builds a command's help text.
+     * Builds a command's help text, with its own flags before the shared ones.
      *
      * @param description starts with the usage line and has no trailing newline
      * @param client the flags for the "HTTP API Options" section
@@ -18,11 +18,11 @@ public final class Help {
         String clientText = client.help();
         String commandText = flags.help();
         StringBuilder out = new StringBuilder(description).append('\n');
-        if (!clientText.isEmpty()) {
-            out.append("\nHTTP API Options\n").append(clientText);
-        }
         if (!commandText.isEmpty()) {
             out.append("\nCommand Options\n").append(commandText);
+        }
+        if (!clientText.isEmpty()) {
+            out.append("\nHTTP API Options\n").append(clientText);
         }
         return out.toString().stripTrailing();
     }

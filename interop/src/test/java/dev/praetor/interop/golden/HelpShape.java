@@ -12,7 +12,10 @@ import java.util.regex.Pattern;
 final class HelpShape {
 
     private static final Pattern USAGE = Pattern.compile("^Usage: (?:consul|praetor)( .*)$", Pattern.MULTILINE);
-    private static final Pattern FLAG = Pattern.compile("^ {2}(-[\\w-]+(?:=\\S+)?)", Pattern.MULTILINE);
+    /** Praetor accepts {@code -namespace} and {@code -partition}, but does not list them. */
+    private static final Pattern FLAG =
+            Pattern.compile("^ {2}(?!-(?:namespace|partition)=<default>)(-[\\w-]+(?:=\\S+)?)", Pattern.MULTILINE);
+
     private static final Pattern SUBCOMMANDS =
             Pattern.compile("^(?:Subcommands|Available commands are):$", Pattern.MULTILINE);
     private static final Pattern SUBCOMMAND = Pattern.compile("^ {4}([a-z][\\w-]*)(?: {2,}|$)", Pattern.MULTILINE);

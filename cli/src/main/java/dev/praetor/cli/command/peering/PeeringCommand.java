@@ -103,7 +103,7 @@ abstract class PeeringCommand implements Command {
 
     @Override
     public final String help() {
-        return Help.of(description, clientFlags, flags.and(scope.tenancyFlags()));
+        return Help.of(description, clientFlags, flags);
     }
 
     /** Returns a peering, or null after reporting that it does not exist. */

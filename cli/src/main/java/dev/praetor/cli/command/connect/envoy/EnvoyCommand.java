@@ -193,7 +193,7 @@ public final class EnvoyCommand implements Command {
               named pipe, so it is never written to disk. To start Envoy yourself:
 
                   $ praetor connect envoy -sidecar-for web -bootstrap > envoy.json\
-            """, http.flags().and(scope.tenancyFlags()), own)
+            """, http.flags(), own)
                 + "\n\nSubcommands:\n    pipe-bootstrap    Copies a bootstrap from standard input to a named pipe";
     }
 }

@@ -184,6 +184,6 @@ public final class RedirectTrafficCommand implements Command {
 
                   $ praetor connect redirect-traffic -proxy-uid 1234 -proxy-id web-sidecar-proxy
                   $ praetor connect redirect-traffic -proxy-uid 1234 -proxy-inbound-port 20000\
-            """, http.flags().and(scope.tenancyFlags()), own);
+            """, http.flags(), own);
     }
 }
