@@ -208,6 +208,7 @@ final class SingleServerDoctorTest {
             List<Fix> fixes = List.of(
                     doctor.finds(Problem.BACKUP_OVERDUE, "all of them can write to"),
                     doctor.finds(Problem.BACKUP_SERVER_UNREADY, "meanwhile run"));
+            assertThat(fixes.getFirst().advice()).doesNotContain("embedded = false");
             server.configure("backup", schedule(directory.resolve("backups")));
             for (Fix fix : fixes) {
                 fix.run();

@@ -306,10 +306,12 @@ public record Advice(Situation situation) {
                         + " snapshot_agent block of a server that has all the cluster's settings in its files, and"
                         + " run there: praetor reload -adopt");
             case BACKUP_OVERDUE ->
-                "Check snapshot_agent.backup_destinations; meanwhile run: praetor snapshot save -stale FILE";
+                "Correct the error shown, or start the snapshot agent if it has stopped; meanwhile run: praetor"
+                        + " snapshot save -stale FILE";
             case BACKUP_SERVER_UNREADY ->
-                write("Remove embedded = false from these servers, and give the snapshot_agent block a destination"
-                        + " outside data_dir that all of them can write to. Then run on each: praetor reload");
+                write((subjects.isEmpty() ? "" : "Remove embedded = false from " + names + ". ")
+                        + "Check that the servers have a schedule, with a destination outside data_dir that all of"
+                        + " them can write to. After a change, run on each: praetor reload");
         };
     }
 

@@ -277,7 +277,13 @@ record ServerChecks(
         List<String> unready = unreadyForBackups();
         if (!unready.isEmpty()) {
             found.add(Problem.BACKUP_SERVER_UNREADY.observed(
-                    "Not every server could save snapshots as the leader: " + String.join("; ", unready)));
+                    "Not every server could save snapshots as the leader: " + String.join("; ", unready),
+                    survey.statuses().stream()
+                            .filter(status ->
+                                    status.backup() != null && status.backup().disabled() && !status.readReplica())
+                            .map(ServerStatus::node)
+                            .sorted()
+                            .toList()));
         }
         if (!recipients.keys().isEmpty() && !recipients.listed()) {
             found.add(Problem.BACKUP_KEYS_UNLISTED.observed(
