@@ -6,6 +6,7 @@ import dev.praetor.agent.dns.DnsSettings;
 import dev.praetor.agent.dns.edge.DnsServer;
 import dev.praetor.agent.doctor.DoctorEndpoint;
 import dev.praetor.agent.doctor.FeatureChecks;
+import dev.praetor.agent.doctor.ScrapedChecks;
 import dev.praetor.agent.doctor.TokenExpiryMonitor;
 import dev.praetor.agent.event.UserEvents;
 import dev.praetor.agent.exec.RemoteExec;
@@ -53,25 +54,26 @@ public final class Agent implements AutoCloseable {
         local = LocalModule.install(agent, http);
         mesh = MeshModule.install(agent, http);
         gracefulLeave = new GracefulLeave(agent, local);
-        new SelfDescription(agent, local.stats(), expiry).register(http, local, gracefulLeave);
         restart = new PlannedRestart(agent, local, mesh.certificates());
         restart.register(http.guard());
         new AdoptEndpoint(agent).register(http.guard());
         var tokens = new TokenExpiryMonitor(agent.config, agent.tokens, agent.permissions, agent.clock);
         tokens.begin(agent.timers, agent.metrics);
-        new DoctorEndpoint(
-                        agent.config,
-                        agent.tls,
-                        agent::pools,
-                        agent.clock,
-                        agent.timers,
-                        features,
-                        tokens,
-                        local::rejected,
-                        mesh.proxies(),
-                        mesh.certificates(),
-                        agent.access.defaults()::inherited)
-                .register(agent.routes, http.api(), http.guard());
+        var doctor = new DoctorEndpoint(
+                agent.config,
+                agent.tls,
+                agent::pools,
+                agent.clock,
+                agent.timers,
+                features,
+                tokens,
+                local::rejected,
+                mesh.proxies(),
+                mesh.certificates(),
+                agent.access.defaults()::inherited);
+        doctor.register(agent.routes, http.api(), http.guard());
+        new SelfDescription(agent, local.stats(), expiry)
+                .register(http, local, gracefulLeave, new ScrapedChecks(doctor, http.api(), http.guard()));
         RemoteExec.register(events, agent.config, agent.router, agent.tokens::ofAgent, agent.blocking);
         DnsServer dns = DnsPort.install(agent, dnsSettings, http.cache());
         listeners = HttpListeners.install(agent, http.settings());

@@ -10,6 +10,7 @@ import dev.praetor.agent.http.handler.agent.AgentRoutes;
 import dev.praetor.agent.http.handler.agent.ClusterApi;
 import dev.praetor.agent.http.handler.agent.Leave;
 import dev.praetor.agent.http.handler.agent.LocalStats;
+import dev.praetor.agent.http.handler.agent.MetricsRead;
 import dev.praetor.agent.join.CredentialFiles;
 import dev.praetor.agent.local.NodeIdentity;
 import dev.praetor.agent.tls.CertificateExpiryMonitor;
@@ -45,7 +46,7 @@ final class SelfDescription implements AgentDescription {
     }
 
     /** Registers the endpoints for the agent itself. */
-    void register(ApiModule http, LocalComponents components, Leave.Action leave) {
+    void register(ApiModule http, LocalComponents components, Leave.Action leave, MetricsRead.Problems problems) {
         AgentRoutes.registerSelf(
                 agent.routes,
                 components.api(ClusterApi.off(http.api()), http.guard()),
@@ -55,6 +56,7 @@ final class SelfDescription implements AgentDescription {
                 CredentialFiles.of(agent.config) == null ? null : http.api().router(),
                 agent.tokens,
                 agent.metrics,
+                problems,
                 agent.host.logs(),
                 agent.blocking,
                 leave,

@@ -29,10 +29,12 @@ import org.jspecify.annotations.Nullable;
 public final class Metrics implements AutoCloseable {
 
     private static final long INTERVAL_MILLIS = 10_000;
+    private static final long DEFAULT_RETENTION_MILLIS = 60_000;
 
     private final Clock clock;
     private final Timers timers;
     private final long retentionMillis;
+    private final boolean expectsScrapes;
     private final @Nullable Sinks sinks;
     private final ConcurrentMap<Id, Gauge> gauges = new ConcurrentHashMap<>();
     private final ConcurrentMap<String, GaugeFamily> families = new ConcurrentHashMap<>();
@@ -52,14 +54,15 @@ public final class Metrics implements AutoCloseable {
     private volatile long startMillis;
     private volatile boolean hasComplete;
     private volatile boolean requested;
+    private volatile boolean scraped;
     private volatile boolean server;
     private volatile Timers.@Nullable Timeout next;
 
     /**
      * Creates a registry and starts the first interval. Tests use {@code ManualMetrics}, or pass manual timers.
      *
-     * @param prometheusRetention how long Prometheus output keeps an idle gauge or {@link #named} metric; zero disables
-     *     Prometheus output
+     * @param prometheusRetention how long Prometheus output keeps an idle gauge or {@link #named} metric. With zero,
+     *     that is a minute, the output omits the host name, and quantiles are tracked only from the first scrape
      * @param sinks closed with this registry
      */
     public Metrics(
@@ -67,7 +70,8 @@ public final class Metrics implements AutoCloseable {
         this.names = names;
         this.clock = clock;
         this.timers = timers;
-        this.retentionMillis = prometheusRetention.toMillis();
+        this.expectsScrapes = prometheusRetention.isPositive();
+        this.retentionMillis = expectsScrapes ? prometheusRetention.toMillis() : DEFAULT_RETENTION_MILLIS;
         this.sinks = sinks.isEmpty() ? null : new Sinks(sinks, names);
         this.named = new NamedMetrics(this::create, this.sinks, retentionMillis);
         this.startMillis = intervalStart();
@@ -131,7 +135,7 @@ public final class Metrics implements AutoCloseable {
 
     /** Whether the metrics have ever been read or are exported. Until then, collectors may skip expensive setup. */
     public boolean isWatched() {
-        return requested || retentionMillis > 0 || sinks != null;
+        return requested || scraped || expectsScrapes || sinks != null;
     }
 
     /** Registers a task that releases a collector's resources when the metrics are closed. */
@@ -225,7 +229,8 @@ public final class Metrics implements AutoCloseable {
     }
 
     private Sample create(Id id) {
-        return new Sample(id, id.kind() == Kind.SAMPLE && retentionMillis > 0 ? new RecentValues() : null, sinks);
+        return new Sample(
+                id, id.kind() == Kind.SAMPLE && (expectsScrapes || scraped) ? new RecentValues() : null, sinks);
     }
 
     /**
@@ -303,18 +308,17 @@ public final class Metrics implements AutoCloseable {
         server = true;
     }
 
-    /** Returns the Prometheus text, or {@code null} if its retention time is not positive. */
-    public byte @Nullable [] prometheus() {
-        return prometheus(_ -> false);
+    /** Returns the Prometheus text. */
+    public byte[] prometheus() {
+        return prometheus(_ -> false, List.of());
     }
 
-    /** Like {@link #prometheus()}, with the restricted series whose subjects are readable. */
-    public byte @Nullable [] prometheus(Predicate<String> readable) {
-        if (retentionMillis <= 0) {
-            return null;
-        }
+    /** Like {@link #prometheus()}, with the restricted series whose subjects are readable, and further gauges. */
+    public byte[] prometheus(Predicate<String> readable, List<GaugeValue> more) {
+        scraped = true;
         collect();
-        PrometheusText text = new PrometheusText(names, server);
+        PrometheusText text = new PrometheusText(names, server, expectsScrapes);
+        more.forEach(each -> text.familyGauge(new Id(Kind.GAUGE, each.name(), each.labels()), (float) each.value()));
         forEachRestricted(_ -> true, readable, text::gauges);
         synchronized (this) {
             long now = clock.wallMillis();

@@ -17,7 +17,7 @@ public final class NamedMetrics {
     /** The maximum number of counters. */
     static final int MAX_COUNTERS = 10_000;
 
-    /** The maximum number of distributions. Each retains its recent values if Prometheus is enabled. */
+    /** The maximum number of distributions. Each retains its recent values once Prometheus scrapes. */
     static final int MAX_SAMPLES = 1_000;
 
     private static final long MIN_RETENTION_MILLIS = 60_000;

@@ -22,10 +22,16 @@ final class PrometheusText {
     private record Family(String type, String help, SortedMap<String, String> series) {}
 
     private final MetricNames names;
+    private final boolean withHost;
     private final SortedMap<String, Family> families = new TreeMap<>();
 
-    /** Begins with the declared families. */
-    PrometheusText(MetricNames names, boolean server) {
+    /**
+     * Begins with the declared families.
+     *
+     * @param withHost whether gauges also appear under the name that includes the host
+     */
+    PrometheusText(MetricNames names, boolean server, boolean withHost) {
+        this.withHost = withHost;
         this.names = names;
         for (DeclaredFamilies.Declared declared : DeclaredFamilies.of(server)) {
             String name = MetricNameSanitizer.prometheus(names.prefix() + "." + declared.name());
@@ -45,26 +51,20 @@ final class PrometheusText {
         families.put(name, new Family(type, help, new TreeMap<>(Map.of("", lines))));
     }
 
-    /**
-     * Adds a gauge. Its name includes the host, so the declared family without the host also gets the value; otherwise
-     * it would stay at zero and trigger alerts.
-     */
+    /** Adds a gauge. It always appears without the host in its name, so that alert rules need no setting. */
     void gauge(Id id, float value) {
         String fullName = names.fullName(id);
         if (!names.allows(fullName)) {
             return;
         }
-        line(fullName, id, "gauge", value);
-        String declared = names.counter(id.name());
-        if (!fullName.equals(declared) && families.containsKey(MetricNameSanitizer.prometheus(declared))) {
-            line(declared, id, "gauge", value);
+        String shared = names.counter(id.name());
+        line(shared, id, "gauge", value);
+        if (withHost && !fullName.equals(shared)) {
+            line(fullName, id, "gauge", value);
         }
     }
 
-    /**
-     * Adds a gauge of a {@link GaugeFamily}, without the host in its name. Such a family cannot be declared to get that
-     * name, because its series at zero would trigger alerts.
-     */
+    /** Adds a gauge of a {@link GaugeFamily}, which never has the host in its name. */
     void familyGauge(Id id, float value) {
         if (names.allows(names.fullName(id))) {
             line(names.counter(id.name()), id, "gauge", value);
@@ -104,11 +104,10 @@ final class PrometheusText {
 
     void summary(Id id, Sample sample, long nowNanos) {
         String fullName = names.fullName(id);
-        RecentValues recent = sample.recent();
         if (sample.totalCount() > 0 && names.allows(fullName)) {
             String name = MetricNameSanitizer.prometheus(fullName);
             String labels = labels(id.labels());
-            double[] values = recent == null ? new double[0] : recent.since(nowNanos, WINDOW_NANOS);
+            double[] values = sample.recent().since(nowNanos, WINDOW_NANOS);
             put(name, "summary", labels, summary(name, labels, values, sample.totalSum(), sample.totalCount()));
         }
     }

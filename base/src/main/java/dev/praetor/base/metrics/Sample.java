@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 public final class Sample {
 
     private final Id id;
-    private final @Nullable RecentValues recent;
+    private volatile @Nullable RecentValues recent;
     private final @Nullable Sinks sinks;
     private volatile Aggregate current = new Aggregate();
     private volatile Aggregate complete = new Aggregate();
@@ -17,7 +17,7 @@ public final class Sample {
     private long touchedMillis;
 
     /**
-     * @param recent retains recent values; {@code null} if quantiles are not needed
+     * @param recent retains recent values; {@code null} until quantiles are needed
      * @param sinks {@code null} for none
      */
     Sample(Id id, @Nullable RecentValues recent, @Nullable Sinks sinks) {
@@ -29,8 +29,9 @@ public final class Sample {
     /** Adds a value: an increment, or milliseconds. */
     public void add(double value) {
         current.add(value);
-        if (recent != null) {
-            recent.add(value, System.nanoTime());
+        RecentValues values = recent;
+        if (values != null) {
+            values.add(value, System.nanoTime());
         }
         if (sinks != null) {
             sinks.emit(id, value);
@@ -61,9 +62,14 @@ public final class Sample {
         return complete;
     }
 
-    @Nullable
+    /** Returns the recent values, and retains them from now on. Called under the metrics lock. */
     RecentValues recent() {
-        return recent;
+        RecentValues values = recent;
+        if (values == null) {
+            values = new RecentValues();
+            recent = values;
+        }
+        return values;
     }
 
     /** Returns the number of values since startup. */

@@ -66,7 +66,7 @@ class MetricsTest {
                 .asString(StandardCharsets.UTF_8)
                 .contains("shop")
                 .doesNotContain("payroll");
-        assertThat(exported.prometheus("shop"::equals))
+        assertThat(exported.prometheus("shop"::equals, List.of()))
                 .asString(StandardCharsets.UTF_8)
                 .contains("consul_instances{service=\"shop\"} 1")
                 .doesNotContain("payroll");
@@ -154,7 +154,7 @@ class MetricsTest {
     @Test
     void aSeriesCostsLittleMoreThanItsText() {
         List<Function<Metrics, byte[]>> formats =
-                List.of(each -> each.json(_ -> true), each -> each.prometheus(_ -> true));
+                List.of(each -> each.json(_ -> true), each -> each.prometheus(_ -> true, List.of()));
         Metrics few =
                 withSeries(IntStream.range(0, 300).mapToObj(i -> "svc-" + i).toList());
         Metrics many =
@@ -171,7 +171,7 @@ class MetricsTest {
     @Test
     void restrictedSeriesAreSortedEscapedAndDistinctAfterTruncation() {
         String longName = "x".repeat(Id.MAX_LENGTH);
-        assertThat(withSeries(List.of(longName + 1, "b\"\n", longName + 2, "a")).prometheus(_ -> true))
+        assertThat(withSeries(List.of(longName + 1, "b\"\n", longName + 2, "a")).prometheus(_ -> true, List.of()))
                 .asString(StandardCharsets.UTF_8)
                 .contains("""
                     consul_praetor_service_instances gauge

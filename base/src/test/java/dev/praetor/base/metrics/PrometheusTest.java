@@ -34,9 +34,19 @@ final class PrometheusTest {
     }
 
     @Test
-    void isOffWithoutARetentionTime() {
-        Metrics off = ManualMetrics.create(clock, timers);
-        assertThat(off.prometheus()).isNull();
+    void needsNoSettingsAndCostsNothingBeforeTheFirstScrape() {
+        Metrics metrics =
+                new Metrics(new MetricNames("consul", "h", List.of(), true), Duration.ZERO, List.of(), clock, timers);
+        metrics.gauge("raft.peers").set(3);
+        metrics.sample("kvs.apply").add(7);
+        assertThat(metrics.isWatched()).isFalse();
+
+        assertThat(text(metrics))
+                .contains("\nconsul_raft_peers 3\n", "consul_kvs_apply_sum 7\n", "kvs_apply{quantile=\"0.5\"} NaN")
+                .doesNotContain("consul_h_");
+        metrics.sample("kvs.apply").add(2);
+        metrics.sample("txn.apply").add(4);
+        assertThat(text(metrics)).contains("kvs_apply{quantile=\"0.5\"} 2", "txn_apply{quantile=\"0.5\"} 4");
     }
 
     @Test
@@ -94,7 +104,7 @@ final class PrometheusTest {
     }
 
     @Test
-    void exportsDeclaredGaugesWithAndWithoutHostname() {
+    void exportsGaugesWithAndWithoutHostname() {
         Metrics metrics = metrics("consul", "my-host.x");
         metrics.declareServerFamilies();
         metrics.gauge("state.nodes", new Label("datacenter", "dc1")).set(3);
@@ -102,7 +112,7 @@ final class PrometheusTest {
         metrics.gauge("raft.peers").set(3);
         assertThat(text(metrics))
                 .contains("\nconsul_autopilot_healthy 1\n", "\nconsul_my_host_x_autopilot_healthy 1\n")
-                .doesNotContain("\nconsul_raft_peers")
+                .contains("\nconsul_raft_peers 3\n", "\nconsul_my_host_x_raft_peers 3\n")
                 .contains("\nconsul_state_nodes 0\nconsul_state_nodes{datacenter=\"dc1\"} 3\n")
                 .contains("# HELP consul_my_host_x_state_nodes consul_my_host_x_state_nodes\n"
                         + "# TYPE consul_my_host_x_state_nodes gauge\n"

@@ -21,7 +21,7 @@ final class EmittedMetrics {
 
     /** The calls whose next argument names a metric, by type: those of the registry, then its wrappers. */
     private static final Map<String, String> CALLS = Map.of(
-            "gauge", "\\.(?:gauge|gaugeFamily|restrictedGauge)\\(|new Reading\\((?=\"host)",
+            "gauge", "\\.(?:gauge|gaugeFamily|restrictedGauge)\\(|new Reading\\((?=\"host)|new GaugeValue\\(",
             "counter",
                     "\\.counter\\(|named::increment,"
                         + " |(?:metrics|named\\(\\))\\.increment\\(|DualCounter\\.of\\(metrics, | count\\((?=\"serf)",

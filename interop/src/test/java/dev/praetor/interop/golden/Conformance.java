@@ -84,9 +84,7 @@ final class Conformance {
         if (!content.has(type)) {
             return List.of("status " + response.status() + " is not described with type " + type);
         }
-        // Like Consul, the agent labels its response as JSON when Prometheus metrics are disabled.
-        if (!type.equals(JSON)
-                || (template.equals("/v1/agent/metrics") && response.headers().containsKey("X-Consul-Reason"))) {
+        if (!type.equals(JSON)) {
             return List.of();
         }
         return root

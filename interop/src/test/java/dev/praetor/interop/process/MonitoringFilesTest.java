@@ -20,26 +20,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks the alert rules and the dashboard that ship with the manual against a running server. */
+/** Checks the alert rules and the dashboard that ship with the manual against a running server without telemetry settings. */
 @Tag("slow")
 final class MonitoringFilesTest {
     private static final Pattern METRIC = Pattern.compile("\\b(?:consul|praetor|process|go)_\\w+");
     private static final String CLIENT_METRIC = "consul_dns_outage_reads";
-    private static final String TELEMETRY =
-            "-hcl=telemetry { prometheus_retention_time = \"10m\", disable_hostname = true }";
 
-    /** These have a series only with a feature or a failure. The tests of {@code doctor} and of the alert rules find each. */
-    private static final Set<String> CONDITIONAL = Set.of(
-            "consul_praetor_replica_differs",
-            "consul_praetor_service_extra_primaries",
-            "consul_praetor_federation_servers",
-            "consul_praetor_replication_failing",
-            "consul_praetor_peering_broken",
-            "consul_praetor_mesh_ca_failing",
-            "consul_leaf_certs_cert_renewal_failure",
-            "consul_praetor_mesh_inline_certificate_expiry",
-            "consul_praetor_agent_token_expiry",
-            "consul_xds_server_denied");
+    /** It has a series only during a failure, which {@code AlertRulesTest} causes. */
+    private static final String CONDITIONAL = "consul_praetor_service_extra_primaries";
 
     @TempDir
     private Path directory;
@@ -51,12 +39,10 @@ final class MonitoringFilesTest {
         Set<String> dashboard =
                 names(String.valueOf(JsonTree.parse(Files.readAllBytes(files.resolve("dashboard.json")))));
         assertThat(alerts).contains("consul_server_isLeader");
-        assertThat(alerts).containsAll(CONDITIONAL);
-        alerts.removeAll(CONDITIONAL);
-        assertThat(alerts.remove(CLIENT_METRIC)).isTrue();
+        assertThat(alerts.remove(CONDITIONAL)).isTrue();
         assertThat(dashboard).contains("consul_raft_commitTime");
-        List<String> flags = List.of(
-                "-server", "-bootstrap", "-node=monitored", "-data-dir=" + directory.resolve("data"), TELEMETRY);
+        List<String> flags =
+                List.of("-server", "-bootstrap", "-node=monitored", "-data-dir=" + directory.resolve("data"));
         try (TestAgent server = TestAgent.start(directory, flags);
                 TestAgent other = TestAgent.dev(Files.createDirectory(directory.resolve("other")))) {
             // One metric appears only with a second Raft cluster.
@@ -74,9 +60,12 @@ final class MonitoringFilesTest {
     @Test
     void clientAgentHasItsOwnMetricButNoZerosOfServers() throws IOException {
         try (TestAgent client =
-                TestAgent.launch(directory, List.of("-data-dir=" + directory.resolve("data"), TELEMETRY), Map.of())) {
+                TestAgent.launch(directory, List.of("-data-dir=" + directory.resolve("data")), Map.of())) {
             await().ignoreExceptions()
                     .untilAsserted(() -> assertThat(exported(client)).contains(CLIENT_METRIC));
+            await().untilAsserted(() -> assertThat(
+                            client.get("/v1/agent/metrics?format=prometheus").body())
+                    .contains("problem=\"no-server-known\"", "\nconsul_praetor_checked 1\n"));
             assertThat(exported(client))
                     .doesNotContain("consul_autopilot_healthy", "consul_mesh_active_root_ca_expiry");
         }

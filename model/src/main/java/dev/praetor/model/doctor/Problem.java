@@ -133,6 +133,7 @@ public enum Problem {
     DNS_MISSES_AGENTLESS("dns", "warn"),
     /** The quoted key or prefix, if the caller may see it. */
     HISTORY_DOMINATED("history", "warn"),
+    /** The servers that set {@code embedded = false}. */
     BACKUP_SERVER_UNREADY("backup", "warn"),
     BACKUP_OVERDUE("backup", "warn"),
     NO_BACKUP("backup", "warn");
@@ -145,7 +146,11 @@ public enum Problem {
         this.level = level;
     }
 
-    String level() {
+    public String check() {
+        return check;
+    }
+
+    public String level() {
         return level;
     }
 
@@ -200,7 +205,17 @@ public enum Problem {
                     STANDBY,
                     CONSUL_SERVERS_IN_USE,
                     CONSUL_SERVERS_REMAIN -> true;
-            // Early warnings.
+            // The leader registers the node anyway, so many agents run without an agent token.
+            case NODE_UPDATE_REJECTED -> true;
+            // The built-in proxy never connects.
+            case PROXY_DISCONNECTED -> true;
+            default -> isEarlyWarning();
+        };
+    }
+
+    /** Returns whether this advisory problem turns into a failure unless an operator acts. */
+    public boolean isEarlyWarning() {
+        return switch (this) {
             case STORE_FILLING,
                     PREFIX_FULL,
                     HISTORY_DOMINATED,
@@ -210,10 +225,6 @@ public enum Problem {
                     MESH_ROOT_EXPIRING,
                     GATEWAY_CERTIFICATE_EXPIRING,
                     AGENT_TOKEN_EXPIRING -> true;
-            // The leader registers the node anyway, so many agents run without an agent token.
-            case NODE_UPDATE_REJECTED -> true;
-            // The built-in proxy never connects.
-            case PROXY_DISCONNECTED -> true;
             default -> false;
         };
     }

@@ -68,7 +68,7 @@ public record Verdict(Level level, List<String> sentences) {
         return new Verdict(Level.UNKNOWN, sentences);
     }
 
-    private static boolean hasLeader(Evidence evidence) {
+    static boolean hasLeader(Evidence evidence) {
         String leader = evidence.leader();
         return leader != null && !leader.isEmpty();
     }
@@ -128,20 +128,9 @@ public record Verdict(Level level, List<String> sentences) {
     private static Verdict ofAllVisible(Evidence evidence) {
         HealthCounts catalog = evidence.catalog();
         List<String> sentences = new ArrayList<>();
-        add(sentences, catalog.down(), "service", describe(HealthState.DOWN));
-        addFindings(sentences, evidence, true);
-        add(sentences, evidence.failingPeerings(), "peering", "failing");
+        addFailures(sentences, evidence, Level.CRITICAL);
         boolean isCritical = !sentences.isEmpty();
-
-        add(sentences, evidence.missingServers(), "server", "missing");
-        add(sentences, evidence.unhealthyServers(), "server", "unhealthy");
-        add(sentences, catalog.suspect(), "service", "suspect");
-        add(sentences, catalog.degraded(), "service", describe(HealthState.DEGRADED));
-        add(sentences, catalog.criticalNodes(), "node", "failing");
-        add(sentences, evidence.rejectingServices(), "service", "rejecting a configuration change");
-        addFindings(sentences, evidence, false);
-        add(sentences, catalog.warning(), "service", describe(HealthState.WARNING));
-        add(sentences, catalog.warningNodes(), "node", describe(HealthState.WARNING));
+        addFailures(sentences, evidence, Level.WARNING);
         Level level = sentences.isEmpty() ? Level.PASSING : Level.WARNING;
 
         // Maintenance is intentional.
@@ -152,6 +141,16 @@ public record Verdict(Level level, List<String> sentences) {
             sentences.add(seesAll ? "All checks are passing" : "All visible checks are passing");
         }
         return new Verdict(isCritical ? Level.CRITICAL : level, sentences);
+    }
+
+    /** Every failure is a symptom or a finding, so that it is also an {@link Alarm}. */
+    private static void addFailures(List<String> sentences, Evidence evidence, Level level) {
+        for (Symptom symptom : Symptom.values()) {
+            if (symptom.level == level) {
+                add(sentences, symptom.countIn(evidence), symptom.noun, symptom.condition);
+            }
+        }
+        addFindings(sentences, evidence, level == Level.CRITICAL);
     }
 
     /** During an outage, the findings describe the present, so they are no part of the last known state. */

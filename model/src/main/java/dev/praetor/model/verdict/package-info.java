@@ -1,7 +1,7 @@
 /**
  * The rules that decide whether a datacenter is healthy. Pure.
  *
- * <p>{@code status}, {@code doctor} and the web UI's banner must never disagree, so none has rules of its own. Each
+ * <p>{@code status}, the JSON of {@code doctor}, the web UI's banner and the alerts must never disagree, so none has rules of its own. Each
  * caller collects {@link Evidence}, and {@link Verdict} judges it. The agent does that for {@code doctor} and the web UI,
  * and has a server count the catalog. {@code status} has its own collector, because it lists the failures, and also has
  * to work with Consul. The web UI's lists

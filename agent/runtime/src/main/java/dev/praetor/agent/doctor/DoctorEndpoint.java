@@ -41,6 +41,7 @@ import dev.praetor.model.request.QuerySourceCodec;
 import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.RecoveryMethods;
 import dev.praetor.protocol.RpcResponse;
+import dev.praetor.protocol.StatusMethods;
 import dev.praetor.protocol.TimeLimit;
 import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.recovery.Disks;
@@ -121,25 +122,55 @@ public record DoctorEndpoint(
                     "Cannot check the datacenter " + datacenter + " from " + api.datacenter()
                             + "; send the request to one of its agents");
         }
-        DCSpecificRequest call = new DCSpecificRequest(
-                datacenter,
-                null,
-                QuerySourceCodec.ZERO,
-                "",
-                new QueryOptionsBuilder().token(common.token(request)).build());
-        Reply<List<Observation>> dns = optional(Reply.defer(features::dns));
+        return allFindings(request, api, guard);
+    }
+
+    /** Checks the local datacenter's servers, and this agent. */
+    Reply<List<Finding>> allFindings(Request request, Api api, AclGuard guard) {
+        CommonParameters common = api.parameters();
+        DCSpecificRequest call = inDatacenter(new QueryOptionsBuilder().token(common.token(request)));
         Reply<List<Observation>> peerings = optional(features.peerings(call.options(), common.caller(request)));
-        Reply<List<Observation>> services =
-                optional(Reply.defer(() -> guard.permissions(request)).then(this::checkServices));
-        Reply<List<Observation>> ownTokens = optional(tokens.check());
+        Reply<List<Observation>> own = observeAgent(Reply.defer(() -> guard.permissions(request)));
         Reply<Permissions> token = within(TOKEN_TIMEOUT, Reply.defer(() -> guard.permissions(request)));
         return within(SERVER_TIMEOUT, api.router().call(RecoveryMethods.DOCTOR, call, common.caller(request)))
                 .map(RpcResponse::value)
                 .otherwise(cause -> withoutServers(token, guard, cause))
-                .then(servers -> dns.then(found -> peerings.map(more -> concat(found, more)))
-                        .then(found -> ownTokens.map(more -> concat(found, more)))
-                        .then(found -> services.map(more -> concat(found, more)))
+                .then(servers -> own.then(found -> peerings.map(more -> concat(found, more)))
                         .then(found -> Reply.by(Thread::startVirtualThread, () -> diagnose(servers, found))));
+    }
+
+    /** Checks only this agent, and that a server responds to it. That costs the servers almost nothing. */
+    Reply<List<Finding>> agentFindings(Api api, Permissions granted) {
+        Reply<List<Observation>> own = observeAgent(Reply.of(granted));
+        DCSpecificRequest call = inDatacenter(new QueryOptionsBuilder().allowStale(true));
+        return within(SERVER_TIMEOUT, api.router().call(StatusMethods.LEADER, call, Caller.SELF))
+                .map(_ -> facts().contains(Fact.CONSUL_IN_CHARGE) ? List.of(notChecked()) : List.<Observation>of())
+                .otherwise(cause -> Reply.of(List.of(noResponse(cause))))
+                .map(observed -> new Advice(Situation.of(facts(), observed, List.of())).findings(observed))
+                .then(servers ->
+                        own.then(found -> Reply.by(Thread::startVirtualThread, () -> diagnose(servers, found))));
+    }
+
+    private DCSpecificRequest inDatacenter(QueryOptionsBuilder options) {
+        return new DCSpecificRequest(config.node().datacenter(), null, QuerySourceCodec.ZERO, "", options.build());
+    }
+
+    private Reply<List<Observation>> observeAgent(Reply<Permissions> caller) {
+        Reply<List<Observation>> dns = optional(Reply.defer(features::dns));
+        Reply<List<Observation>> ownTokens = optional(tokens.check());
+        Reply<List<Observation>> services = optional(caller.then(this::checkServices));
+        return dns.then(found -> ownTokens.map(more -> concat(found, more)))
+                .then(found -> services.map(more -> concat(found, more)));
+    }
+
+    private static Observation notChecked() {
+        return Problem.SERVERS_NOT_CHECKED.observed(
+                "The servers were not checked, because they run Consul or a release without this command");
+    }
+
+    private Observation noResponse(Throwable cause) {
+        return (liveServers().isEmpty() ? Problem.NO_SERVER_KNOWN : Problem.SERVERS_UNREACHABLE)
+                .observed("No leader is known: no server responded (" + cause.getMessage() + ")");
     }
 
     private Reply<List<Observation>> checkServices(Permissions granted) {
@@ -162,7 +193,6 @@ public record DoctorEndpoint(
     }
 
     private Reply<List<Finding>> withoutServers(Reply<Permissions> token, AclGuard guard, Throwable cause) {
-        String error = String.valueOf(cause.getMessage());
         if (ErrorCode.of(cause).isDenial()) {
             // A secondary's server applies the down policy if the primary does not respond.
             return token.map(Permissions::isFallback)
@@ -170,11 +200,7 @@ public record DoctorEndpoint(
                     .then(unverified -> Reply.failed(
                             unverified ? new HttpError(503, "Cannot check the token" + primaryHint()) : cause));
         }
-        Observation observed = ErrorCode.of(cause) == ErrorCode.UNKNOWN_METHOD
-                ? Problem.SERVERS_NOT_CHECKED.observed(
-                        "The servers were not checked, because they run Consul or a release without this command")
-                : (liveServers().isEmpty() ? Problem.NO_SERVER_KNOWN : Problem.SERVERS_UNREACHABLE)
-                        .observed("No leader is known: no server responded (" + error + ")");
+        Observation observed = ErrorCode.of(cause) == ErrorCode.UNKNOWN_METHOD ? notChecked() : noResponse(cause);
         Advice advice = new Advice(Situation.of(facts(), List.of(observed), List.of()));
         List<Finding> findings = List.of(advice.finding(observed));
         if (guard.aclsDisabled()) {

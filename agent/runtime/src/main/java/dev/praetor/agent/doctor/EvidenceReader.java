@@ -80,8 +80,7 @@ final class EvidenceReader {
     }
 
     /** Blocks. Fails if neither the catalog nor {@code doctor} says anything, as for an unknown token. */
-    Reply<VerdictReport> read(Reply<List<Finding>> doctor, boolean mayBeFiltered)
-            throws IOException, InterruptedException {
+    Reply<Result> read(Reply<List<Finding>> doctor, boolean mayBeFiltered) throws IOException, InterruptedException {
         isFiltered = mayBeFiltered;
         Reply<Catalog> counted = countCatalog();
         Reply<IndexedHealthExplanation> servers =
@@ -106,7 +105,7 @@ final class EvidenceReader {
         Catalog catalog = optional(outcome);
         isFiltered |= catalog != null && catalog.isFiltered();
         long rejecting = rejectingServices(reports);
-        Verdict verdict = Verdict.ofDatacenter(new Evidence(
+        Evidence evidence = new Evidence(
                 leader,
                 catalog == null ? Coverage.NONE : errors.isEmpty() ? Coverage.ALL : Coverage.SOME,
                 isFiltered,
@@ -116,15 +115,23 @@ final class EvidenceReader {
                 missing.size(),
                 failingPeerings,
                 rejecting,
-                findings));
-        return Reply.of(new VerdictReport(
-                verdict.level().text(),
-                verdict.sentences(),
-                isFiltered,
-                missing,
-                findings.stream().filter(Finding::isFault).toList(),
-                findings.stream().filter(finding -> !finding.isFault()).toList(),
-                errors.stream().distinct().toList()));
+                findings);
+        return Reply.of(new Result(evidence, missing, errors.stream().distinct().toList()));
+    }
+
+    record Result(Evidence evidence, List<String> missingServers, List<String> errors) {
+        VerdictReport report() {
+            Verdict verdict = Verdict.ofDatacenter(evidence);
+            List<Finding> findings = evidence.findings();
+            return new VerdictReport(
+                    verdict.level().text(),
+                    verdict.sentences(),
+                    evidence.isFiltered(),
+                    missingServers,
+                    findings.stream().filter(Finding::isFault).toList(),
+                    findings.stream().filter(finding -> !finding.isFault()).toList(),
+                    errors);
+        }
     }
 
     private record Catalog(HealthCounts counts, boolean isFiltered) {}

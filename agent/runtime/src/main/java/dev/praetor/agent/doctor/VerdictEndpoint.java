@@ -28,17 +28,22 @@ record VerdictEndpoint(Api api, Timers timers, AclGuard guard, Function<Request,
 
     private Reply<Response> handle(Request request) {
         String datacenter = api.parameters().datacenter(request);
+        Reply<List<Finding>> findings =
+                datacenter.equals(api.datacenter()) ? doctor.apply(request) : Reply.of(List.of());
+        return read(request, datacenter, findings, api, timers, guard)
+                .map(result -> Response.json(JsonWriter.encode(result.report(), VerdictReportCodec.INSTANCE)));
+    }
+
+    static Reply<EvidenceReader.Result> read(
+            Request request, String datacenter, Reply<List<Finding>> findings, Api api, Timers timers, AclGuard guard) {
         String token = api.parameters().token(request);
         // The servers do not tell an anonymous caller whether they hid anything.
         boolean mayBeFiltered = (token.isEmpty() || token.equals("anonymous"))
                 && !guard.aclsDisabled()
                 && api.settings().defaultAclPolicy().equals("deny");
-        Reply<List<Finding>> findings =
-                datacenter.equals(api.datacenter()) ? doctor.apply(request) : Reply.of(List.of());
         EvidenceReader reader =
                 new EvidenceReader(api.router(), timers, api.parameters().caller(request), datacenter, token);
         return Reply.by(Thread::startVirtualThread, () -> reader.read(findings, mayBeFiltered))
-                .then(report -> report)
-                .map(report -> Response.json(JsonWriter.encode(report, VerdictReportCodec.INSTANCE)));
+                .then(result -> result);
     }
 }

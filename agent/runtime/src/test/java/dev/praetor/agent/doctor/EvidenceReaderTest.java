@@ -65,6 +65,7 @@ final class EvidenceReaderTest {
         return new EvidenceReader(this::callServer, server.timers, Caller.SELF, TestServer.DATACENTER, "")
                 .read(Reply.of(List.of()), false)
                 .await()
+                .report()
                 .summary();
     }
 

@@ -224,6 +224,7 @@ class PermissionsTest {
                 null,
                 new AgentTokens(null),
                 metrics,
+                (_, _) -> Reply.of(List.of()),
                 new LogSystem(),
                 blocking,
                 new Leave.Action() {

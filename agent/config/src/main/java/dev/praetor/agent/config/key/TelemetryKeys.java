@@ -29,7 +29,8 @@ public final class TelemetryKeys {
     public static final Key<Duration> PROMETHEUS_RETENTION_TIME = KEYS.duration(
                     "telemetry.prometheus_retention_time", ZERO, "Telemetry.PrometheusOpts.Expiration")
             .nonPositive(NonPositive.ZERO)
-            .doc("Time to keep an idle Prometheus series. A positive value enables the format.");
+            .doc("Time to keep an idle Prometheus series; `0s` means one minute. With a positive value, gauges also"
+                    + " appear under names with the host name.");
     public static final Key<String> STATSD_ADDRESS = KEYS.text("telemetry.statsd_address", "", "Telemetry.StatsdAddr")
             .doc("`host:port` of a StatsD server (UDP).");
     public static final Key<String> STATSITE_ADDRESS = KEYS.text(

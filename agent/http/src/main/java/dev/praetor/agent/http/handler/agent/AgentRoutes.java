@@ -109,6 +109,7 @@ public final class AgentRoutes {
             @Nullable Router enrollment,
             AgentTokens tokens,
             Metrics metrics,
+            MetricsRead.Problems problems,
             LogSystem logs,
             Executor blocking,
             Leave.Action leave,
@@ -136,7 +137,7 @@ public final class AgentRoutes {
                 .returns(MetricsRead.class)
                 .produces("text/plain")
                 .onWorker()
-                .handler(guard.agentReadWith(granted -> new MetricsRead(metrics, granted)));
+                .handler(guard.agentReadWith(granted -> new MetricsRead(metrics, granted, problems)));
         routes.get("/v1/agent/metrics/stream", "Stream metrics as one JSON object per interval")
                 .produces("*/*")
                 .handler(guard.agentReadStream(api.timers(), new MetricsStream(parameters, metrics)));

@@ -3,25 +3,24 @@ package dev.praetor.agent.http.handler.agent;
 import dev.praetor.agent.http.Handler;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
+import dev.praetor.base.metrics.GaugeValue;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.protocol.auth.Permissions;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
  * {@code GET /v1/agent/metrics}: the last interval as JSON, or totals since startup in Prometheus format (metrics.md
  * section 1).
  */
-public record MetricsRead(Metrics metrics, Permissions permissions) implements Handler {
+public record MetricsRead(Metrics metrics, Permissions permissions, Problems problems) implements Handler {
 
-    private static final String DISABLED_REASON = "Prometheus is not enabled since its retention time is not positive";
-    /** Consul returns an empty body here. Scrapers skip this comment, and it tells a human what to do. */
-    private static final byte[] DISABLED_HINT =
-            "# Prometheus metrics are disabled: set telemetry.prometheus_retention_time, for example to \"60s\", and restart the agent.\n"
-                    .getBytes(StandardCharsets.UTF_8);
+    /** Computes the gauges for the problems that a scraper may learn of. Must not complete on an event loop. */
+    public interface Problems {
+        Reply<List<GaugeValue>> of(Request request, Permissions permissions);
+    }
 
     private static final String TEXT = "text/plain; version=0.0.4; charset=utf-8";
 
@@ -30,11 +29,8 @@ public record MetricsRead(Metrics metrics, Permissions permissions) implements H
         if (!wantsPrometheus(request)) {
             return Reply.of(Response.json(metrics.json(this::mayRead)));
         }
-        byte[] text = metrics.prometheus(this::mayRead);
-        if (text == null) {
-            return Reply.of(Response.json(DISABLED_HINT).with("X-Consul-Reason", DISABLED_REASON));
-        }
-        return Reply.of(new Response(200, TEXT, List.of(), text));
+        return problems.of(request, permissions)
+                .map(found -> new Response(200, TEXT, List.of(), metrics.prometheus(this::mayRead, found)));
     }
 
     private boolean mayRead(String service) {
