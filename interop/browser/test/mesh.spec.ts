@@ -196,7 +196,8 @@ test('an intention is read-only without write permission', async ({ page, launch
     const token = await agent.put('/v1/acl/token', { ServiceIdentities: [{ ServiceName: 'api' }] });
     await logIn(page, JSON.parse(token).SecretID);
     await open(page, agent, 'intentions/web/api');
-    await expect(page.getByText('You do not have permission')).toContainText('intentions = "write"');
+    await expect(page.locator('form')).toContainText(/You do not have permission.*intentions = "write"/);
+    await checkAppearance(page, 'missing-rule');
     await expect(page.getByLabel('Description')).toBeDisabled();
     for (const name of ['Save', 'Delete']) {
         await expect(page.getByRole('button', { name })).toHaveAccessibleDescription(/intention:write on “api”/);

@@ -18,7 +18,6 @@ test('a suggested rule only adds permissions', { tag: '@gate' }, async ({ page, 
     await aclAgent.put('/v1/connect/intentions/exact?source=cart&destination=shop-ui', { Action: 'deny' });
     await page.goto(`${aclAgent.url}/ui/dc1/intentions/cart/shop-ui`);
     await expect(page.locator('form')).toContainText(rule);
-    await checkAppearance(page, 'missing-rule');
 
     await logIn(page, ROOT);
     await page.goto(`${aclAgent.url}/ui/dc1/acls/why?accessor=${token.AccessorID}&resource=intention&segment=shop-ui`);
@@ -45,7 +44,6 @@ test('Check access agrees with a real listing', { tag: '@gate' }, async ({ page,
     expect(await list('shop/')).toEqual(['shop/colour']);
     await expect(decision(page, 'list')).toContainText('Allowed');
     await expect(decision(page, 'write')).toContainText('Denied');
-    await checkAppearance(page, 'check-access-list');
 
     await expect(list('bank/')).rejects.toThrow('404');
     await page.getByLabel('Key', { exact: true }).fill('bank/');

@@ -13,7 +13,7 @@ export function MissingRule({ lacking }: { lacking: readonly Denial[] }): JSX.El
     const rules = value.flatMap(({ Missing }) => Missing || []).join('\n');
     return rules === '' ? null : (
         <div class="missing-rule">
-            <p>To get access, attach a policy with this to your token:</p>
+            <p>To get access, your token needs a policy that contains:</p>
             <div class="row">
                 <pre class="text">{rules}</pre>
                 <Copy text={rules} what="rule" />

@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * it only adds permissions. Set the seed with {@code -Dpraetor.seed=N}.
  */
 @Tag("slow")
+@Tag("soak")
 final class ExplainedRequestsTest {
 
     private static final int ROUNDS = 8;
