@@ -128,7 +128,7 @@ test('the editor and the move dialog keep their input through an expired login, 
     await agent.send('DELETE', `/v1/acl/token/${first.AccessorID}`);
     await saveInEditor(page);
     await logInAtPrompt(page, second.SecretID, page.locator('.notices'));
-    await page.getByRole('button', { name: 'Dismiss' }).click();
+    await page.locator('.notice.error').getByRole('button', { name: 'Dismiss' }).click();
     await expect(editor(page)).toHaveValue('new');
     await page.getByRole('button', { name: 'Save' }).click();
     await page.getByRole('dialog').getByRole('button', { name: 'Save', exact: true }).dblclick();
