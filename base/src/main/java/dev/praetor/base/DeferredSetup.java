@@ -1,6 +1,6 @@
 package dev.praetor.base;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,20 +13,18 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DeferredSetup {
 
-    @GuardedBy("DeferredSetup.class")
-    private static @Nullable Runnable pending;
+    private static final AtomicReference<@Nullable Runnable> PENDING = new AtomicReference<>();
 
     private DeferredSetup() {}
 
     /** Only the binary's entry point calls this. */
-    public static synchronized void defer(Runnable setup) {
-        pending = setup;
+    public static void defer(Runnable setup) {
+        PENDING.set(setup);
     }
 
-    /** Runs the setup if it is still pending. */
+    /** Runs the setup if it is still pending. A concurrent caller waits for it. */
     public static synchronized void complete() {
-        Runnable setup = pending;
-        pending = null;
+        Runnable setup = PENDING.getAndSet(null);
         if (setup != null) {
             setup.run();
         }

@@ -66,6 +66,10 @@ public final class EnvoyJson {
     }
 
     private static String seconds(Duration duration) {
+        if (duration.getNano() == 0) {
+            // Initializing BigDecimal is slow enough to matter to "connect envoy".
+            return duration.toSeconds() + "s";
+        }
         BigDecimal seconds = BigDecimal.valueOf(duration.getSeconds()).add(BigDecimal.valueOf(duration.getNano(), 9));
         return seconds.stripTrailingZeros().toPlainString() + "s";
     }

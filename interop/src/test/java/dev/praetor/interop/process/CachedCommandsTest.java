@@ -27,32 +27,36 @@ final class CachedCommandsTest {
 
     private static final int MAX_CLASSES_FROM_JARS = 36;
 
-    private static final String COMMANDS = """
+    /** One command for each large group of classes. */
+    private static final String MAIN_COMMANDS = """
         validate agent.hcl api.hcl
-        members
         kv put app/color blue
-        kv get app/color
         kv get -http-addr="$HTTPS" -ca-file=ca.pem app/color
+        lock jobs/nightly echo held
+        services register api.hcl
+        config write defaults.hcl
+        acl policy create -name=api -rules=@rules.hcl
+        status || [ $? -le 2 ]
+        """;
+
+    private static final String OTHER_COMMANDS = """
+        members
+        kv get app/color
         kv export app/ >export.json
         kv import -prefix=copy @export.json
         kv sync -yes settings synced/
         history -prefix=app/
-        lock jobs/nightly echo held
-        services register api.hcl
         catalog services
         catalog nodes
         catalog instances api
         watch -type=key -key=app/color
         maint -enable -service=api
-        config write defaults.hcl
         config read -kind=service-defaults -name=api
         intention create -deny web api
         intention list
         connect envoy -bootstrap -sidecar-for=api -grpc-addr=127.0.0.1:8502
-        acl policy create -name=api -rules=@rules.hcl
         acl token create -policy-name=api
         acl token list
-        status || [ $? -le 2 ]
         status api || [ $? -le 2 ]
         doctor || [ $? -le 2 ]
         operator raft list-peers
@@ -82,7 +86,17 @@ final class CachedCommandsTest {
     }
 
     @Test
-    void commonCommandsLoadFewClassesFromJars() throws IOException {
+    void mainCommandsLoadFewClassesFromJars() throws IOException {
+        assertFewClassesFromJars(MAIN_COMMANDS);
+    }
+
+    @Test
+    @Tag("soak")
+    void allCommonCommandsLoadFewClassesFromJars() throws IOException {
+        assertFewClassesFromJars(MAIN_COMMANDS + OTHER_COMMANDS);
+    }
+
+    private void assertFewClassesFromJars(String commands) throws IOException {
         Files.createDirectory(directory.resolve("settings"));
         for (Map.Entry<String, String> file : FILES.entrySet()) {
             Files.writeString(directory.resolve(file.getKey()), file.getValue());
@@ -99,7 +113,7 @@ final class CachedCommandsTest {
                     https.url(),
                     "PRAETOR_JAVA_OPTIONS",
                     "-Xlog:class+load:file=classes.log::filecount=0");
-            assertThat(COMMANDS.lines().toList()).allSatisfy(command -> {
+            assertThat(commands.lines().toList()).allSatisfy(command -> {
                 Path log = directory.resolve("classes.log");
                 Files.deleteIfExists(log);
                 List<String> shell = List.of("sh", "-c", "\"$0\" " + command, Executable.path());

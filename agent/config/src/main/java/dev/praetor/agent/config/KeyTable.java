@@ -3,12 +3,6 @@ package dev.praetor.agent.config;
 import dev.praetor.agent.config.key.AllKeys;
 import dev.praetor.agent.config.key.Key;
 import dev.praetor.agent.config.key.Kind;
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -46,21 +40,13 @@ final class KeyTable {
                 table.declare(key);
             }
         }
-        try (InputStream in = KeyTable.class.getResourceAsStream("definition-keys.txt")) {
-            if (in == null) {
-                throw new IllegalStateException("definition-keys.txt is not packaged");
+        Map<String, Entry> section = new HashMap<>();
+        for (String line : DefinitionKeys.TABLE.split("\n", -1)) {
+            if (line.startsWith("[")) {
+                section = table.section(line.substring(1, line.length() - 1));
+            } else if (!line.isEmpty()) {
+                table.add(section, line);
             }
-            BufferedReader reader = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8));
-            Map<String, Entry> section = new HashMap<>();
-            for (String line = reader.readLine(); line != null; line = reader.readLine()) {
-                if (line.startsWith("[")) {
-                    section = table.section(line.substring(1, line.length() - 1));
-                } else if (!line.isBlank() && !line.startsWith("#")) {
-                    table.add(section, line);
-                }
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
         return table;
     }

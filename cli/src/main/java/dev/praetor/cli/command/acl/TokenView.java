@@ -6,6 +6,7 @@ import dev.praetor.cli.format.GoTimeText;
 import dev.praetor.cli.format.JsonLayout;
 import dev.praetor.cli.format.LabelledLines;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -65,6 +66,8 @@ public final class TokenView implements AclView {
     }
 
     private static String time(Map<String, @Nullable Object> token, String field) {
-        return GoTimeText.of(Fields.text(token, field), ZoneId.systemDefault());
+        String time = Fields.text(token, field);
+        // Loading the time zone database opens every jar.
+        return GoTimeText.of(time, time.isEmpty() || time.endsWith("Z") ? ZoneOffset.UTC : ZoneId.systemDefault());
     }
 }
