@@ -5,17 +5,13 @@ import dev.praetor.base.go.GoQuote;
 import java.math.BigInteger;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
+import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import org.bouncycastle.asn1.ASN1OctetString;
-import org.bouncycastle.asn1.x509.GeneralName;
-import org.bouncycastle.asn1.x509.GeneralSubtree;
-import org.bouncycastle.asn1.x509.NameConstraints;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param permitted if any of these has a name's type, the name must match one
  * @param excluded no name may match these
  */
-record CaConstraints(List<GeneralName> permitted, List<GeneralName> excluded) {
+record CaConstraints(List<Subtree> permitted, List<Subtree> excluded) {
 
     private static final String NOT_AUTHORIZED =
             "a root or intermediate certificate is not authorized to sign for this name: ";
@@ -33,14 +29,40 @@ record CaConstraints(List<GeneralName> permitted, List<GeneralName> excluded) {
     /** Go's limit on the number of names times the number of constraints. */
     private static final int MAX_COMPARISONS = 250_000;
 
-    private static final Pattern URI_HOST =
-            Pattern.compile("(?s)[^:/?#]+://(?:[^/?#]*@)?([^/?#:@%\\[]+)(?::[0-9]*)?(?:[/?#].*)?");
+    /** @param base a name, or an address followed by its mask, with one character for each byte */
+    record Subtree(int type, String base) {
+
+        byte[] network() {
+            return base.getBytes(StandardCharsets.ISO_8859_1);
+        }
+
+        boolean isValid() {
+            boolean isDomain =
+                    NameSyntax.isDomain(base.length() > 1 && base.startsWith(".") ? base.substring(1) : base);
+            return switch (type) {
+                case NameSyntax.DNS -> isDomain;
+                case NameSyntax.URI -> isDomain && GoAddress.parse(base) == null;
+                case NameSyntax.EMAIL -> base.contains("@") ? NameSyntax.isMailbox(base) : isDomain;
+                case NameSyntax.IP -> isNetwork();
+                default -> true;
+            };
+        }
+
+        private boolean isNetwork() {
+            int length = base.length() / 2;
+            if (base.length() % 2 != 0 || !NameSyntax.isAddress(Arrays.copyOf(network(), length))) {
+                return false;
+            }
+            BigInteger mask = new BigInteger(1, network(), length, length);
+            return mask.signum() == 0 || mask.bitCount() + mask.getLowestSetBit() == length * Byte.SIZE;
+        }
+    }
 
     private enum Type {
-        DNS(GeneralName.dNSName, "DNS name"),
-        IP(GeneralName.iPAddress, "IP address"),
-        EMAIL(GeneralName.rfc822Name, "email address"),
-        URI(GeneralName.uniformResourceIdentifier, "URI");
+        DNS(NameSyntax.DNS, "DNS name"),
+        IP(NameSyntax.IP, "IP address"),
+        EMAIL(NameSyntax.EMAIL, "email address"),
+        URI(NameSyntax.URI, "URI");
 
         final int tag;
         final String label;
@@ -50,8 +72,8 @@ record CaConstraints(List<GeneralName> permitted, List<GeneralName> excluded) {
             this.label = label;
         }
 
-        List<GeneralName> select(List<GeneralName> constraints) {
-            return constraints.stream().filter(each -> each.getTagNo() == tag).toList();
+        List<Subtree> select(List<Subtree> constraints) {
+            return constraints.stream().filter(each -> each.type() == tag).toList();
         }
     }
 
@@ -63,23 +85,29 @@ record CaConstraints(List<GeneralName> permitted, List<GeneralName> excluded) {
      */
     static @Nullable String rejection(byte[] extension, boolean critical, List<X509Certificate> path) {
         try {
-            NameConstraints parsed = NameConstraints.getInstance(
-                    ASN1OctetString.getInstance(extension).getOctets());
-            return new CaConstraints(bases(parsed.getPermittedSubtrees()), bases(parsed.getExcludedSubtrees()))
-                    .rejection(critical, path);
-        } catch (IllegalArgumentException | IllegalStateException | UnknownHostException malformed) {
+            DerReader value = new DerReader(extension).read(DerReader.OCTET_STRING);
+            DerReader fields = value.read(DerReader.SEQUENCE);
+            CaConstraints parsed = new CaConstraints(
+                    subtrees(fields, DerReader.CONSTRUCTED), subtrees(fields, DerReader.CONSTRUCTED + 1));
+            DerReader.require(parsed.size() > 0 && !fields.hasNext() && !value.hasNext());
+            return parsed.rejection(critical, path);
+        } catch (CertificateParsingException | UnknownHostException malformed) {
             return "invalid NameConstraints extension";
         }
     }
 
-    private static List<GeneralName> bases(GeneralSubtree @Nullable [] trees) {
-        List<GeneralName> bases = new ArrayList<>();
-        if (trees != null) {
-            for (GeneralSubtree each : trees) {
-                bases.add(each.getBase());
+    private static List<Subtree> subtrees(DerReader fields, int tag) throws CertificateParsingException {
+        List<Subtree> subtrees = new ArrayList<>();
+        if (fields.tag() == tag) {
+            for (DerReader list = fields.read(tag); list.hasNext(); ) {
+                DerReader tree = list.read(DerReader.SEQUENCE);
+                Subtree subtree = new Subtree(
+                        tree.tag() - DerReader.PRIMITIVE, tree.read(tree.tag()).text());
+                DerReader.require(subtree.isValid());
+                subtrees.add(subtree);
             }
         }
-        return bases;
+        return subtrees;
     }
 
     private @Nullable String rejection(boolean critical, List<X509Certificate> path) throws UnknownHostException {
@@ -87,9 +115,7 @@ record CaConstraints(List<GeneralName> permitted, List<GeneralName> excluded) {
         int comparisons = 0;
         for (Type type : Type.values()) {
             CaConstraints ofType = new CaConstraints(type.select(permitted), type.select(excluded));
-            if (ofType.size() == 0) {
-                continue;
-            }
+
             handled += ofType.size();
             for (X509Certificate certificate : path) {
                 for (String name : CertificateRules.names(certificate, type.tag)) {
@@ -104,7 +130,7 @@ record CaConstraints(List<GeneralName> permitted, List<GeneralName> excluded) {
                 }
             }
         }
-        return critical && handled < size() ? "unhandled critical extension" : null;
+        return critical && handled < size() ? CertificateExtensions.UNHANDLED : null;
     }
 
     private int size() {
@@ -114,15 +140,15 @@ record CaConstraints(List<GeneralName> permitted, List<GeneralName> excluded) {
     private @Nullable String rejection(Type type, String name) throws UnknownHostException {
         String host = host(type, name);
         String subject = type.label + " " + GoQuote.quote(type == Type.IP && host != null ? host : name);
-        if (host == null || host.endsWith(".")) {
+        if (host == null) {
             return subject + " cannot be matched against constraints";
         }
-        for (GeneralName constraint : excluded) {
-            if (matches(type, name, host, constraint) || type == Type.DNS && covers(name, text(constraint))) {
+        for (Subtree constraint : excluded) {
+            if (matches(type, name, host, constraint) || (type != Type.IP && covers(host, constraint.base()))) {
                 return subject + " is excluded by constraint " + GoQuote.quote(text(constraint));
             }
         }
-        for (GeneralName constraint : permitted) {
+        for (Subtree constraint : permitted) {
             if (matches(type, name, host, constraint)) {
                 return null;
             }
@@ -133,24 +159,24 @@ record CaConstraints(List<GeneralName> permitted, List<GeneralName> excluded) {
     /** Returns the domain or address in a name, or {@code null} if it has none. */
     private static @Nullable String host(Type type, String name) {
         return switch (type) {
-            case DNS -> name;
+            case DNS -> NameSyntax.isDomain(name) ? name : null;
             case IP -> {
                 InetAddress address = GoAddress.parse(name);
                 yield address == null ? null : GoAddress.text(address);
             }
-            case EMAIL -> name.indexOf('@') > 0 ? name.substring(name.lastIndexOf('@') + 1) : null;
+            case EMAIL -> NameSyntax.isMailbox(name) ? name.substring(name.lastIndexOf('@') + 1) : null;
             case URI -> {
-                Matcher uri = URI_HOST.matcher(name);
-                yield uri.matches() && GoAddress.parse(uri.group(1)) == null ? uri.group(1) : null;
+                String host = NameSyntax.hostOf(name);
+                yield host == null || host.isEmpty() || CertificateRules.isAddress(host) ? null : host;
             }
         };
     }
 
-    private static boolean matches(Type type, String name, String host, GeneralName constraint) {
+    private static boolean matches(Type type, String name, String host, Subtree constraint) {
         if (type == Type.IP) {
-            return isWithin(GoAddress.of(host).getAddress(), network(constraint));
+            return isWithin(GoAddress.of(host).getAddress(), constraint.network());
         }
-        String text = constraint.getName().toString();
+        String text = constraint.base();
         int at = type == Type.EMAIL ? text.lastIndexOf('@') : -1;
         // Only the domain of a mailbox is case-insensitive.
         return at < 0 ? isWithin(host, text) : name.equalsIgnoreCase(text) && name.regionMatches(0, text, 0, at);
@@ -175,25 +201,18 @@ record CaConstraints(List<GeneralName> permitted, List<GeneralName> excluded) {
     }
 
     /** Whether a wildcard name is also valid for a host, as {@code *.a.test} is for {@code db.a.test}. */
-    private static boolean covers(String name, String host) {
-        int dot = host.indexOf('.');
-        return name.startsWith("*.") && dot > 0 && name.substring(1).equalsIgnoreCase(host.substring(dot));
+    private static boolean covers(String host, String base) {
+        int dot = base.indexOf('.');
+        return host.startsWith("*")
+                && dot >= 0
+                && host.substring(Math.max(0, host.indexOf('.'))).equalsIgnoreCase(base.substring(dot));
     }
 
-    /** Returns an address followed by its mask. */
-    private static byte[] network(GeneralName constraint) {
-        byte[] network = ASN1OctetString.getInstance(constraint.getName()).getOctets();
-        if (network.length != 8 && network.length != 32) {
-            throw new IllegalArgumentException("an IP constraint has " + network.length + " bytes");
+    private static String text(Subtree constraint) throws UnknownHostException {
+        if (constraint.type() != NameSyntax.IP) {
+            return constraint.base();
         }
-        return network;
-    }
-
-    private static String text(GeneralName constraint) throws UnknownHostException {
-        if (constraint.getTagNo() != GeneralName.iPAddress) {
-            return constraint.getName().toString();
-        }
-        byte[] network = network(constraint);
+        byte[] network = constraint.network();
         int length = network.length / 2;
         return GoAddress.text(InetAddress.getByAddress(Arrays.copyOf(network, length))) + "/"
                 + new BigInteger(1, network, length, length).bitCount();

@@ -21,11 +21,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CertificateRules {
 
-    /** Subject alternative name types (RFC 5280 section 4.2.1.6). */
-    private static final int DNS_NAME = 2;
-
-    private static final int IP_ADDRESS = 7;
-
     /** With this many names or more, errors give only the count. */
     private static final int MAX_LISTED_NAMES = 100;
 
@@ -72,7 +67,7 @@ public final class CertificateRules {
 
     private static @Nullable String mismatch(X509Certificate certificate, String host) {
         InetAddress address = GoAddress.parse(host);
-        List<String> valid = address == null ? names(certificate, DNS_NAME) : addresses(certificate);
+        List<String> valid = address == null ? names(certificate, NameSyntax.DNS) : addresses(certificate);
         String expected = address == null ? host : GoAddress.text(address);
         if (valid.stream().anyMatch(each -> address == null ? matches(each, host) : each.equals(expected))) {
             return null;
@@ -106,7 +101,7 @@ public final class CertificateRules {
 
     private static List<String> addresses(X509Certificate certificate) {
         List<String> addresses = new ArrayList<>();
-        for (String each : names(certificate, IP_ADDRESS)) {
+        for (String each : names(certificate, NameSyntax.IP)) {
             InetAddress address = GoAddress.parse(each);
             if (address != null) {
                 addresses.add(GoAddress.text(address));

@@ -2,12 +2,16 @@ package dev.praetor.base.tls;
 
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.pki.NamelessCertificate;
+import java.io.IOException;
+import java.security.AlgorithmParameters;
 import java.security.GeneralSecurityException;
 import java.security.PublicKey;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.security.interfaces.DSAPublicKey;
 import java.security.interfaces.RSAPublicKey;
+import java.security.spec.MGF1ParameterSpec;
+import java.security.spec.PSSParameterSpec;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -15,6 +19,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  * more, such as revoked keys and weak algorithms, but ignores a trusted certificate's own validity period, name
  * constraints and usages.
  *
- * <p>The JDK cannot verify a {@link NamelessCertificate}, so for such a leaf this class also rejects weak algorithms and
- * unknown critical extensions. Single use; not thread-safe.
+ * <p>The JDK cannot verify a {@link NamelessCertificate}, so for such a leaf these rules are all that authenticates the
+ * peer. {@code GoCertificatesTest} checks that they accept nothing that Go rejects. Single use; not thread-safe.
  */
 final class ChainValidator {
 
@@ -35,14 +41,9 @@ final class ChainValidator {
 
     private static final String ANY_USAGE = "2.5.29.37.0";
 
-    /** Spelled out, so that BouncyCastle is loaded only for CAs that have the extension. */
-    private static final String NAME_CONSTRAINTS = "2.5.29.30";
-
-    /** Key usage, subject alternative names, basic constraints, name constraints, policies and extended key usage. */
-    private static final Set<String> HANDLED_EXTENSIONS =
-            Set.of("2.5.29.15", "2.5.29.17", "2.5.29.19", NAME_CONSTRAINTS, "2.5.29.32", "2.5.29.37");
-
-    private static final String STRONG_SIGNATURES = "SHA(256|384|512)with(RSA|ECDSA)|Ed25519";
+    private static final String PSS = "RSASSA-PSS";
+    private static final Pattern STRONG_SIGNATURES =
+            Pattern.compile("SHA(256|384|512)with(RSA|ECDSA)|Ed25519|ML-DSA.*");
     private static final int MIN_RSA_BITS = 1024;
 
     /** Go's names for public key types. */
@@ -130,7 +131,9 @@ final class ChainValidator {
     }
 
     private static boolean isIssuer(X509Certificate candidate, X509Certificate certificate) {
-        return candidate.getSubjectX500Principal().equals(certificate.getIssuerX500Principal());
+        return Arrays.equals(
+                candidate.getSubjectX500Principal().getEncoded(),
+                certificate.getIssuerX500Principal().getEncoded());
     }
 
     private static String hint(String reason, X509Certificate candidate) {
@@ -148,8 +151,9 @@ final class ChainValidator {
         if (notCa || keyUsage != null && !keyUsage[5]) {
             return "x509: invalid signature: parent certificate cannot sign this kind of certificate";
         }
-        if (candidate.getPublicKey() instanceof DSAPublicKey) {
-            // The JDK does not limit the size of these keys, and the peer may have chosen this one.
+        if (candidate.getPublicKey() instanceof DSAPublicKey
+                || candidate.getPublicKey().getAlgorithm().equals(PSS)) {
+            // Go supports neither. The JDK does not limit the size of a DSA key, and the peer may have chosen this one.
             return "x509: cannot verify signature: algorithm unimplemented";
         }
         try {
@@ -161,7 +165,7 @@ final class ChainValidator {
     }
 
     private static String signatureMismatch(String scheme, PublicKey key) {
-        String signed = scheme.endsWith("withRSA") || scheme.equals("RSASSA-PSS")
+        String signed = scheme.endsWith("withRSA") || scheme.equals(PSS)
                 ? "RSA"
                 : scheme.endsWith("withECDSA") ? "ECDSA" : "Ed25519";
         String type = KEY_TYPES.getOrDefault(key.getAlgorithm(), key.getAlgorithm());
@@ -194,6 +198,10 @@ final class ChainValidator {
 
     /** Returns why a path from the leaf to a trusted CA is invalid, or {@code null} if it is valid. */
     private @Nullable String pathError(List<X509Certificate> path) {
+        String syntaxError = syntaxError(path.getLast());
+        if (syntaxError != null) {
+            return syntaxError;
+        }
         String nameError = nameError(path);
         if (nameError != null) {
             return nameError;
@@ -201,7 +209,7 @@ final class ChainValidator {
         if (!path.stream().allMatch(this::isPermitted)) {
             return "certificate specifies an incompatible key usage";
         }
-        return path.getFirst() instanceof NamelessCertificate ? weakness(path) : null;
+        return weakness(path);
     }
 
     /**
@@ -209,10 +217,10 @@ final class ChainValidator {
      * complete. Before that, the CAs may be the peer's own invention.
      */
     private static @Nullable String nameError(List<X509Certificate> path) {
-        for (int at = 1; at < path.size(); at++) {
-            byte[] constraints = path.get(at).getExtensionValue(NAME_CONSTRAINTS);
+        for (int at = 0; at < path.size(); at++) {
+            byte[] constraints = path.get(at).getExtensionValue(CertificateExtensions.NAME_CONSTRAINTS);
             if (constraints != null) {
-                boolean critical = criticalExtensions(path.get(at)).contains(NAME_CONSTRAINTS);
+                boolean critical = criticalExtensions(path.get(at)).contains(CertificateExtensions.NAME_CONSTRAINTS);
                 String error = CaConstraints.rejection(constraints, critical, path.subList(0, at));
                 if (error != null) {
                     return error;
@@ -222,21 +230,58 @@ final class ChainValidator {
         return null;
     }
 
+    /** Also covers the presented certificates that are not on the path. */
+    private @Nullable String syntaxError(X509Certificate root) {
+        for (X509Certificate certificate :
+                Stream.concat(chain.stream(), Stream.of(root)).distinct().toList()) {
+            String error = certificate.getSerialNumber().signum() < 0
+                    ? "negative serial number"
+                    : CertificateExtensions.error(certificate);
+            if (error != null) {
+                return error;
+            }
+        }
+        return null;
+    }
+
     private static @Nullable String weakness(List<X509Certificate> path) {
         for (X509Certificate certificate : path) {
-            if (!HANDLED_EXTENSIONS.containsAll(criticalExtensions(certificate))) {
-                return "unhandled critical extension";
-            }
             if (certificate.getPublicKey() instanceof RSAPublicKey key
                     && key.getModulus().bitLength() < MIN_RSA_BITS) {
                 return "insecure RSA key of " + key.getModulus().bitLength() + " bits";
             }
-            if (!certificate.equals(path.getLast())
-                    && !certificate.getSigAlgName().matches(STRONG_SIGNATURES)) {
+            if (certificate.equals(path.getLast())) {
+                continue;
+            }
+            if (!hasStrongSignature(certificate)) {
                 return "cannot verify signature: insecure algorithm " + certificate.getSigAlgName();
+            }
+            // Only the JDK evaluates policies.
+            if (path.getFirst() instanceof NamelessCertificate
+                    && (certificate.getExtensionValue(CertificateExtensions.POLICY_CONSTRAINTS) != null
+                            || certificate.getExtensionValue(CertificateExtensions.POLICY_MAPPINGS) != null)) {
+                return "cannot apply policy constraints to a certificate without a subject or issuer";
             }
         }
         return null;
+    }
+
+    private static boolean hasStrongSignature(X509Certificate certificate) {
+        if (!certificate.getSigAlgName().equals(PSS)) {
+            return STRONG_SIGNATURES.matcher(certificate.getSigAlgName()).matches();
+        }
+        try {
+            AlgorithmParameters parameters = AlgorithmParameters.getInstance(PSS);
+            parameters.init(certificate.getSigAlgParams());
+            PSSParameterSpec pss = parameters.getParameterSpec(PSSParameterSpec.class);
+            String hash = "SHA-" + pss.getSaltLength() * Byte.SIZE;
+            return hash.matches("SHA-(256|384|512)")
+                    && pss.getDigestAlgorithm().equals(hash)
+                    && pss.getMGFParameters() instanceof MGF1ParameterSpec mask
+                    && mask.getDigestAlgorithm().equals(hash);
+        } catch (GeneralSecurityException | IOException malformed) {
+            return false;
+        }
     }
 
     private boolean isPermitted(X509Certificate certificate) {
@@ -244,7 +289,7 @@ final class ChainValidator {
             List<String> usages = certificate.getExtendedKeyUsage();
             return usages == null || usages.contains(usage.identifier()) || usages.contains(ANY_USAGE);
         } catch (CertificateParsingException failure) {
-            return true;
+            return false;
         }
     }
 }

@@ -1,0 +1,3 @@
+module interop-x509
+
+go 1.27
