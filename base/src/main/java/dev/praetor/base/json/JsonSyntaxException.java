@@ -1,6 +1,6 @@
 package dev.praetor.base.json;
 
-import dev.praetor.base.text.TextProblem;
+import dev.praetor.base.text.TextPosition;
 import org.jspecify.annotations.Nullable;
 
 /** Invalid JSON. The message is that of Go's {@code encoding/json}. */
@@ -8,24 +8,19 @@ public final class JsonSyntaxException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
-    private final transient @Nullable TextProblem problem;
+    private final transient @Nullable TextPosition position;
 
     public JsonSyntaxException(String message) {
         this(message, null);
     }
 
-    JsonSyntaxException(String message, @Nullable TextProblem problem) {
+    JsonSyntaxException(String message, @Nullable TextPosition position) {
         super(message, null, false, false);
-        this.problem = problem;
-    }
-
-    @Nullable
-    TextProblem problem() {
-        return problem;
+        this.position = position;
     }
 
     /** Returns the message followed by the error's position, if known. */
     public String messageWithPosition() {
-        return problem == null ? String.valueOf(getMessage()) : getMessage() + " (" + problem.position() + ")";
+        return position == null ? String.valueOf(getMessage()) : getMessage() + " (" + position + ")";
     }
 }

@@ -2,7 +2,6 @@ package dev.praetor.base.json;
 
 import dev.praetor.base.text.RepeatedKey;
 import dev.praetor.base.text.TextPosition;
-import dev.praetor.base.text.TextProblem;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -18,23 +17,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JsonTree {
 
-    public static final int MAX_DEPTH = 1_000;
-
-    /** Details that {@link #check} reports. The others say where a character is invalid, as "after object key" does. */
-    public static final String REPEATED_KEY = "repeated key";
-
-    public static final String TOO_DEEP = "exceeded max depth";
-    public static final String UNEXPECTED_END = "unexpected end of JSON input";
+    private static final int MAX_DEPTH = 1_000;
 
     private final byte[] text;
     private final @Nullable List<RepeatedKey> repeated;
-    private final boolean checking;
+
     private final List<String> path = new ArrayList<>();
     private int position;
     private int depth;
 
-    private JsonTree(byte[] text, @Nullable List<RepeatedKey> repeated, boolean checking) {
-        this.checking = checking;
+    private JsonTree(byte[] text, @Nullable List<RepeatedKey> repeated) {
         this.text = text;
         this.repeated = repeated;
     }
@@ -55,17 +47,7 @@ public final class JsonTree {
      * @throws JsonSyntaxException with Go's message
      */
     public static @Nullable Object parse(byte[] text, @Nullable List<RepeatedKey> repeated) {
-        return new JsonTree(text, repeated, false).document();
-    }
-
-    /** Returns the first syntax error or repeated key, or {@code null}. Keeps no values in memory. */
-    public static @Nullable TextProblem check(byte[] text) {
-        try {
-            new JsonTree(text, null, true).document();
-            return null;
-        } catch (JsonSyntaxException invalid) {
-            return invalid.problem();
-        }
+        return new JsonTree(text, repeated).document();
     }
 
     private @Nullable Object document() {
@@ -89,7 +71,7 @@ public final class JsonTree {
 
     private JsonSyntaxException unexpected(String context) {
         if (position >= text.length) {
-            return error(UNEXPECTED_END, UNEXPECTED_END, text.length);
+            return error("unexpected end of JSON input");
         }
         int c = text[position] & 0xff;
         String quoted = switch (c) {
@@ -100,11 +82,11 @@ public final class JsonTree {
             case '\t' -> "'\\t'";
             default -> c < 0x20 || c == 0x7f || (c >= 0x80 && c < 0xa0) ? escaped(c) : "'" + (char) c + "'";
         };
-        return error("invalid character " + quoted + " " + context, context, position);
+        return error("invalid character " + quoted + " " + context);
     }
 
-    private JsonSyntaxException error(String message, String detail, int offset) {
-        return new JsonSyntaxException(message, new TextProblem(TextPosition.of(text, offset), detail));
+    private JsonSyntaxException error(String message) {
+        return new JsonSyntaxException(message, TextPosition.of(text, Math.min(position, text.length)));
     }
 
     private static String escaped(int c) {
@@ -135,7 +117,7 @@ public final class JsonTree {
     private Object nested(boolean object) {
         depth++;
         if (depth > MAX_DEPTH) {
-            throw error(TOO_DEEP, TOO_DEEP, position);
+            throw error("exceeded max depth");
         }
         position++;
         Object result = object ? object() : array();
@@ -152,7 +134,7 @@ public final class JsonTree {
                     new RepeatedKey(path, TextPosition.of(text, start).line(), Objects.equals(fields.get(key), value)));
         }
         path.removeLast();
-        fields.put(key, checking ? null : value);
+        fields.put(key, value);
     }
 
     private Map<String, @Nullable Object> object() {
@@ -167,11 +149,7 @@ public final class JsonTree {
             if (position >= text.length || text[position] != '"') {
                 throw unexpected("looking for beginning of object key string");
             }
-            int start = position;
             String key = string();
-            if (checking && fields.containsKey(key)) {
-                throw error(REPEATED_KEY, REPEATED_KEY, start);
-            }
             skipWhitespace();
             if (position >= text.length || text[position] != ':') {
                 throw unexpected("after object key");
@@ -198,10 +176,7 @@ public final class JsonTree {
             return items;
         }
         while (true) {
-            Object item = value("looking for beginning of value");
-            if (!checking) {
-                items.add(item);
-            }
+            items.add(value("looking for beginning of value"));
             skipWhitespace();
             if (position < text.length && text[position] == ']') {
                 position++;

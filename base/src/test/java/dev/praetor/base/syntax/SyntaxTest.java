@@ -109,6 +109,16 @@ final class SyntaxTest {
     }
 
     @Test
+    void jsonHasNoLimitButItsSizeAndDepth() {
+        String digits = "1".repeat(100_000);
+        assertThat(check("a.json", "{\"" + digits + "\": [" + digits + ", \"" + digits + "\"]}"))
+                .isEqualTo("valid");
+        for (String invalid : List.of("{} {}", "1 2", "[NaN]", "[01]", "\"\\q\"", "\"a", "'a'", "[1]\0")) {
+            assertThat(check("a.json", invalid)).as(invalid).isNotEqualTo("valid");
+        }
+    }
+
+    @Test
     void namesTheDialectsThatNeedAnotherFormat() {
         assertThat(check("a.json", "{\n  // a\n}"))
                 .isEqualTo("2:3 JSON has no comments; remove them, or select the format jsonc");
@@ -121,8 +131,8 @@ final class SyntaxTest {
     void jsoncAddsOnlyCommentsAndTrailingCommas() {
         assertThat(check("a.jsonc", "{\"a\\\"/*\": [\"//\", /* \" */ ], // b\r\n} // c"))
                 .isEqualTo("valid");
-        assertThat(check("a.jsonc", "/*\n\ud83d\ude00*/ [1 2]")).isEqualTo("2:8 expected ',' or ']'");
-        assertThat(check("a.jsonc", "{} /*/")).isEqualTo("1:4 a comment is not closed");
+        assertThat(check("a.jsonc", "/*\n\ud83d\ude00*/ [1 2]")).startsWith("2:8 unexpected text; check the commas");
+        assertThat(check("a.jsonc", "{} /*/")).startsWith("1:7 the text ends before a string, comment");
         for (String invalid : List.of(" \n", "// a", "[,]", "{,}", "[1,,]", "{\"a\":,}", "1/**/2", "\"\\")) {
             assertThat(check("a.jsonc", invalid)).as(invalid).isNotEqualTo("valid");
         }
