@@ -8,6 +8,7 @@ import dev.praetor.base.http.WebResponse;
 import dev.praetor.base.text.Excerpt;
 import dev.praetor.base.text.TextDecoder;
 import dev.praetor.base.text.TextException;
+import dev.praetor.base.text.XmlElement;
 import dev.praetor.base.time.Backoff;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -130,7 +131,7 @@ final class CloudApi {
         Stream<String> parts;
         try {
             if (response.text().stripLeading().startsWith("<")) {
-                XmlNode error = XmlNode.parse(response.body());
+                XmlElement error = XmlElement.parse(response.body());
                 parts = Stream.of(error.text("Errors", "Error", "Code"), error.text("Errors", "Error", "Message"));
             } else {
                 JsonNode error = JsonNode.parse(response.body());

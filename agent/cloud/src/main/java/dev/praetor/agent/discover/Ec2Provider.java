@@ -4,6 +4,7 @@ import dev.praetor.agent.aws.AwsAccess;
 import dev.praetor.agent.aws.AwsSdk;
 import dev.praetor.agent.discover.CloudEnvironment.Call;
 import dev.praetor.base.go.GoQuote;
+import dev.praetor.base.text.XmlElement;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -52,27 +53,27 @@ final class Ec2Provider {
         List<String> addresses = new ArrayList<>();
         CloudApi.forEachPage(token -> {
             form.put("NextToken", token);
-            XmlNode page = XmlNode.parse(
+            XmlElement page = XmlElement.parse(
                     api.send(signer.sign(Call.postForm(url, form))).body());
-            if (!page.element().getTagName().equals("DescribeInstancesResponse")) {
+            if (!page.name().equals("DescribeInstancesResponse")) {
                 throw new IOException("the endpoint did not return a DescribeInstancesResponse");
             }
             page.all("reservationSet", "item", "instancesSet", "item")
                     .forEach(instance -> addresses.addAll(addressesOf(instance)));
-            return page.text("nextToken");
+            return page.text("nextToken").strip();
         });
         return addresses;
     }
 
     /** As in go-discover, an unknown {@code addr_type} means {@code private_v4}. */
-    private List<String> addressesOf(XmlNode instance) {
+    private List<String> addressesOf(XmlElement instance) {
         return switch (spec.get("addr_type")) {
-            case "public_v4" -> List.of(instance.text("ipAddress"));
+            case "public_v4" -> List.of(instance.text("ipAddress").strip());
             case "public_v6" ->
                 instance.all("networkInterfaceSet", "item", "ipv6AddressesSet", "item").stream()
-                        .map(address -> address.text("ipv6Address"))
+                        .map(address -> address.text("ipv6Address").strip())
                         .toList();
-            default -> List.of(instance.text("privateIpAddress"));
+            default -> List.of(instance.text("privateIpAddress").strip());
         };
     }
 
@@ -96,7 +97,8 @@ final class Ec2Provider {
         try {
             String url = base + "/latest/dynamic/instance-identity/document";
             return api.json(new Call("GET", url, metadataHeaders(base), "", true, null, ""))
-                    .text("region");
+                    .text("region")
+                    .strip();
         } catch (IOException failure) {
             throw new IOException(
                     "region is not set, and the metadata service failed: " + failure.getMessage(), failure);

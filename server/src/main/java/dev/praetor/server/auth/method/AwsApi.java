@@ -4,9 +4,11 @@ import dev.praetor.base.http.Url;
 import dev.praetor.base.http.WebClient;
 import dev.praetor.base.http.WebRequest;
 import dev.praetor.base.http.WebResponse;
+import dev.praetor.base.text.XmlElement;
 import dev.praetor.base.time.Backoff;
 import dev.praetor.base.time.Clock;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -50,14 +52,14 @@ final class AwsApi {
         String body = send(request, settings.stsEndpoint(), "sts");
         XmlElement response;
         try {
-            response = XmlElement.parse(body.strip());
-        } catch (MethodException malformed) {
+            response = XmlElement.parse(body.strip().getBytes(StandardCharsets.UTF_8));
+        } catch (IOException malformed) {
             throw new MethodException("error parsing STS response");
         }
         if (!response.name().equals("GetCallerIdentityResponse")) {
             throw new MethodException("error parsing STS response");
         }
-        List<XmlElement> identities = response.children("GetCallerIdentityResult");
+        List<XmlElement> identities = response.all("GetCallerIdentityResult");
         if (identities.size() != 1) {
             throw new MethodException("received " + identities.size() + " identities in STS response but expected 1");
         }
@@ -75,33 +77,29 @@ final class AwsApi {
         String body = send(request, settings.iamEndpoint(), "iam");
         try {
             return entity(body, action);
-        } catch (MethodException malformed) {
-            throw new MethodException("error parsing IAM response: " + malformed.text());
+        } catch (MethodException | IOException malformed) {
+            throw new MethodException("error parsing IAM response: " + malformed.getMessage());
         }
     }
 
-    private static Entity entity(String body, String action) throws MethodException {
+    private static Entity entity(String body, String action) throws MethodException, IOException {
         if (!body.startsWith("<")) {
             throw new MethodException("body of GetRole or GetUser is invalid");
         }
-        XmlElement response = XmlElement.parse(body);
+        XmlElement response = XmlElement.parse(body.getBytes(StandardCharsets.UTF_8));
         if (!response.name().equals(action + "Response")) {
             throw new MethodException(
                     "expected element type <" + action + "Response> but have <" + response.name() + ">");
         }
         String kind = action.substring("Get".length());
-        List<XmlElement> entities = response.children(action + "Result").stream()
-                .flatMap(result -> result.children(kind).stream())
-                .toList();
+        List<XmlElement> entities = response.all(action + "Result", kind);
         if (entities.size() != 1) {
             throw new MethodException(
                     "received " + entities.size() + " identities in " + action + " response but expected 1");
         }
         XmlElement entity = entities.getFirst();
         Map<String, String> tags = new HashMap<>();
-        for (XmlElement list : entity.children("Tags")) {
-            list.children("member").forEach(tag -> tags.put(tag.text("Key"), tag.text("Value")));
-        }
+        entity.all("Tags", "member").forEach(tag -> tags.put(tag.text("Key"), tag.text("Value")));
         return new Entity(entity.text("Arn"), entity.text(kind + "Id"), entity.text("Path"), tags);
     }
 

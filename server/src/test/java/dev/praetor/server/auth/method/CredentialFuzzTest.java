@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.fail;
 import dev.praetor.base.http.OpenResponse;
 import dev.praetor.base.http.ResponseLimits;
 import dev.praetor.base.http.WebResponse;
+import dev.praetor.base.text.XmlElement;
 import dev.praetor.build.Seed;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -161,7 +162,10 @@ final class CredentialFuzzTest {
                                     ResponseLimits.DEFAULT),
                             WebResponse.MAX_BODY_BYTES));
             String document = mutate(xml);
-            succeeds(document, () -> XmlElement.parse(document).text("c"));
+            succeeds(
+                    document,
+                    () -> XmlElement.parse(document.getBytes(StandardCharsets.UTF_8))
+                            .text("c"));
             String url = mutate("http://user@127.0.0.1:80/path?query=%20#fragment");
             succeeds(url, () -> assertThat(MethodUrls.parse(url).port()).isNotNegative());
         }
