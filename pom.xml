@@ -270,6 +270,7 @@
     <spring-boot.version>4.2.1</spring-boot.version>
     <!-- The version that this release of Spring Boot uses. -->
     <spring.version>7.1.1</spring.version>
+    <commons-compress.version>1.28.0</commons-compress.version>
     <commons-lang3.version>3.22.0</commons-lang3.version>
     <commons-io.version>2.22.0</commons-io.version>
     <jctools.version>4.0.7</jctools.version>
@@ -415,6 +416,18 @@
         <groupId>io.grpc</groupId>
         <artifactId>grpc-stub</artifactId>
         <version>${grpc.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-compress</artifactId>
+        <version>${commons-compress.version}</version>
+        <exclusions>
+          <!-- Tar and gzip do not use it. -->
+          <exclusion>
+            <groupId>commons-codec</groupId>
+            <artifactId>commons-codec</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <!-- The next four replace jraft-core's older versions. Its commons-lang3 is affected by CVE-2025-48924. -->
       <dependency>

@@ -21,11 +21,9 @@
         <exclude>com.alipay.sofa:*</exclude>
         <exclude>com.google.protobuf:*</exclude>
         <exclude>com.lmax:*</exclude>
-        <exclude>commons-io:*</exclude>
         <exclude>io.dropwizard.metrics:*</exclude>
         <exclude>io.netty:netty-tcnative*</exclude>
         <exclude>io.netty:netty-transport-native-epoll</exclude>
-        <exclude>org.apache.commons:*</exclude>
         <exclude>org.bouncycastle:*</exclude>
         <exclude>org.jspecify:*</exclude>
         <exclude>org.reactivestreams:*</exclude>

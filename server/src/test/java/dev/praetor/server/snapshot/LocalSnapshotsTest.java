@@ -233,9 +233,10 @@ class LocalSnapshotsTest {
         byte[] good = bytes(await(snapshots.save(SAVE)));
         put("kept", "2");
         assertRejected(Arrays.copyOf(good, good.length - 20), "unexpected EOF");
-        assertRejected(new byte[0], "failed to decompress snapshot: EOF");
+        assertRejected(new byte[0], "failed to decompress snapshot: Input is not in the .gz format.");
         assertRejected(
-                "no archive".getBytes(StandardCharsets.UTF_8), "failed to decompress snapshot: gzip: invalid header");
+                "no archive".getBytes(StandardCharsets.UTF_8),
+                "failed to decompress snapshot: Input is not in the .gz format.");
         InputStream broken = new InputStream() {
             private final InputStream sent = new ByteArrayInputStream(good, 0, good.length / 2);
 

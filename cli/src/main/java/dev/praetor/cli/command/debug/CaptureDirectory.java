@@ -11,6 +11,9 @@ import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 
 /**
  * The directory that a capture is written to. After it is closed, requests that are still running can no longer write
@@ -61,8 +64,20 @@ final class CaptureDirectory {
         close();
         Files.deleteIfExists(archive);
         Files.createFile(archive, FileModes.initial("rw-------"));
-        try (OutputStream out = Files.newOutputStream(archive)) {
-            Tar.gzip(directory, out);
+        Path top = directory.toAbsolutePath().normalize();
+        try (OutputStream out = Files.newOutputStream(archive);
+                TarArchiveOutputStream tar = new TarArchiveOutputStream(new GZIPOutputStream(out), "UTF-8");
+                Stream<Path> files = Files.walk(top)) {
+            tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
+            tar.setBigNumberMode(TarArchiveOutputStream.BIGNUMBER_STAR);
+            for (Path file : files.sorted().toList()) {
+                tar.putArchiveEntry(new TarArchiveEntry(
+                        file, top.getFileName().resolve(top.relativize(file)).toString()));
+                if (!Files.isDirectory(file)) {
+                    Files.copy(file, tar);
+                }
+                tar.closeArchiveEntry();
+            }
         }
         List<Path> all;
         try (Stream<Path> walked = Files.walk(directory)) {

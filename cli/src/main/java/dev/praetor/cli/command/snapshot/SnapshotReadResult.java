@@ -1,6 +1,5 @@
 package dev.praetor.cli.command.snapshot;
 
-import dev.praetor.cli.format.LogLine;
 import dev.praetor.model.snapshot.SnapshotMeta;
 import dev.praetor.model.snapshot.SnapshotMetaCodec;
 import dev.praetor.state.snapshot.archive.ArchiveException;
@@ -56,12 +55,6 @@ final class SnapshotReadResult<T> {
             String text = String.valueOf(corrupt.getMessage());
             boolean directory = text.toLowerCase(Locale.ROOT).endsWith(": is a directory");
             error = "Error reading snapshot: " + (directory ? "failed to decompress snapshot: " : "") + text;
-            if (corrupt instanceof ArchiveException archiveError
-                    && !archiveError.streamError().isEmpty()) {
-                error = LogLine.now("ERROR", "Failed to close snapshot decompressor", archiveError.streamError())
-                        + System.lineSeparator()
-                        + error;
-            }
         }
     }
 

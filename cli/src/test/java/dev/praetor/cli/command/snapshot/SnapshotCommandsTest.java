@@ -132,11 +132,13 @@ class SnapshotCommandsTest {
         assertThat(inspect(""))
                 .isEqualTo(new Result(1, "", "Error opening snapshot file: open : no such file or directory\n"));
         assertThat(inspectTruncated(9_000))
-                .matches("\\S+Z? \\[ERROR] Failed to close snapshot decompressor: error=\"unexpected EOF\"\n"
-                        + "Error reading snapshot: failed to read snapshot file: failed to read or write snapshot data:"
-                        + " unexpected EOF\n");
+                .isEqualTo(
+                        "Error reading snapshot: failed to read snapshot file: failed to read or write snapshot data:"
+                                + " unexpected EOF\n");
         assertThat(inspectTruncated(300)).endsWith("file: failed to read snapshot metadata: unexpected EOF\n");
-        assertThat(inspectTruncated(18_660)).isEqualTo("Error reading snapshot: unexpected EOF\n");
+        assertThat(inspectTruncated(18_660))
+                .isEqualTo("Error reading snapshot: failed to read snapshot file: failed reading snapshot: unexpected"
+                        + " EOF\n");
     }
 
     /** Returns the error for the snapshot truncated to {@code length} bytes. */
@@ -197,7 +199,9 @@ class SnapshotCommandsTest {
 
             assertThat(run("save", address, recipient, archive))
                     .isEqualTo(new Result(
-                            1, "", "Error saving snapshot: failed to decompress snapshot: gzip: invalid header\n"));
+                            1,
+                            "",
+                            "Error saving snapshot: failed to decompress snapshot: Input is not in the .gz format.\n"));
             assertThat(run("save", address, "-recipient=", archive).error()).startsWith("Invalid -recipient: key 1 ");
         }
         assertThat(directory.toFile().list()).containsExactly("full.snap");

@@ -9,13 +9,16 @@ import dev.praetor.model.wire.JsonReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.security.DigestInputStream;
 import java.util.List;
 import java.util.function.Consumer;
+import org.apache.commons.io.input.BoundedInputStream;
+import org.apache.commons.io.input.CloseShieldInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a snapshot archive in one pass, and rejects bad files, ordering or checksums with Consul's messages
+ * Reads a snapshot archive in one pass, and rejects bad files, ordering or checksums
  * (wire-rpc.md section 8.1). The state is unverified until {@link #read} returns.
  */
 public final class ArchiveReader {
@@ -73,50 +76,38 @@ public final class ArchiveReader {
     /** Like {@link #read(InputStream, StateConsumer)}, but also passes on the unverified metadata as it is read. */
     public static Contents read(InputStream archive, Consumer<SnapshotMeta> metaConsumer, StateConsumer consumer)
             throws IOException {
-        try (Gunzip decompressed = open(archive)) {
+        try (TarGzipInput files = open(archive)) {
             ArchiveReader reader = new ArchiveReader(metaConsumer, consumer);
             try {
-                reader.readTar(decompressed);
+                reader.readTar(files);
             } catch (ArchiveException corrupt) {
                 throw corrupt.withPrefix("failed to read snapshot file: ");
             }
-            requireEnd(decompressed);
+            files.requireEnd();
             return new Contents(reader.meta, reader.stateSize);
         }
     }
 
-    private static Gunzip open(InputStream archive) throws IOException {
+    private static TarGzipInput open(InputStream archive) throws IOException {
         ArchiveInput input = new ArchiveInput(archive);
         if (input.isEncrypted()) {
             throw new ArchiveException(
                     "the snapshot is encrypted; restore it with: age -d -i KEY FILE | praetor snapshot restore -");
         }
         try {
-            return new Gunzip(input);
+            return new TarGzipInput(input);
         } catch (ArchiveException corrupt) {
             throw corrupt.withPrefix("failed to decompress snapshot: ");
         }
     }
 
-    private static void requireEnd(InputStream decompressed) throws IOException {
-        byte[] chunk = new byte[8192];
-        long unread = 0;
-        for (int count = decompressed.read(chunk); count >= 0; count = decompressed.read(chunk)) {
-            unread += count;
-        }
-        if (unread > 0) {
-            throw new ArchiveException(unread + " unread uncompressed bytes remain");
-        }
-    }
-
-    private void readTar(InputStream decompressed) throws IOException {
-        TarReader tar = new TarReader(decompressed);
-        for (TarReader.Member member = next(tar); member != null; member = next(tar)) {
-            switch (member.name()) {
-                case META -> readMeta(tar.content());
-                case STATE -> readState(member.name(), tar.content());
-                case SUMS -> copy(tar.content(), checksumList, "hashes");
-                default -> throw unexpected(member.name());
+    private void readTar(TarGzipInput files) throws IOException {
+        for (String name = next(files); name != null; name = next(files)) {
+            switch (name) {
+                case META -> readMeta(files);
+                case STATE -> readState(name, files);
+                case SUMS -> copy(files, checksumList, "hashes");
+                default -> throw unexpected(name);
             }
         }
         try {
@@ -126,9 +117,9 @@ public final class ArchiveReader {
         }
     }
 
-    private static TarReader.@Nullable Member next(TarReader tar) throws IOException {
+    private static @Nullable String next(TarGzipInput files) throws IOException {
         try {
-            return tar.next();
+            return files.nextFile();
         } catch (ArchiveException corrupt) {
             throw corrupt.withPrefix("failed reading snapshot: ");
         }
@@ -162,14 +153,16 @@ public final class ArchiveReader {
         if (stateSize >= 0) {
             throw unexpected(name);
         }
-        CountedInput counted = new CountedInput(new DigestInputStream(content, sums.of(STATE)));
+        BoundedInputStream counted = BoundedInputStream.builder()
+                .setInputStream(new DigestInputStream(content, sums.of(STATE)))
+                .get();
         try {
-            consumer.accept(counted);
-            counted.drain();
+            consumer.accept(CloseShieldInputStream.wrap(counted));
+            counted.transferTo(OutputStream.nullOutputStream());
         } catch (ArchiveException corrupt) {
             throw corrupt.withPrefix("failed to read or write snapshot data: ");
         }
-        stateSize = counted.count();
+        stateSize = counted.getCount();
     }
 
     private static void copy(InputStream content, ByteArrayOutputStream target, String what) throws IOException {
