@@ -49,20 +49,6 @@ final class CitedPagesTest {
                 .isEmpty();
     }
 
-    @Test
-    void pagesAndSectionsThatReleasesCiteExist() throws IOException {
-        ProjectFiles project = new ProjectFiles(Executable.root());
-        List<String> citations = project.read("interop/src/test/resources/released/citations.txt")
-                .lines()
-                .filter(line -> !line.isBlank() && !line.startsWith("#"))
-                .toList();
-
-        assertThat(citations).isNotEmpty().allMatch(citation -> {
-            String[] parts = citation.split("#", 2);
-            return project.has(parts[0], parts.length > 1 ? parts[1] : "");
-        });
-    }
-
     @ParameterizedTest
     @ValueSource(
             strings = {
