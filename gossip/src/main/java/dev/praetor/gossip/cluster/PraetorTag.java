@@ -89,11 +89,6 @@ public final class PraetorTag {
         return BEFORE_080.matcher(build).matches();
     }
 
-    /** Whether the tags are those of Praetor 0.8.0 or later. */
-    public static boolean isAtLeast080(Map<String, String> tags) {
-        return !isBefore080(tags.getOrDefault(BUILD_TAG, ""));
-    }
-
     public static boolean isSet(Member member) {
         return member.tag(TAG).equals(VALUE);
     }

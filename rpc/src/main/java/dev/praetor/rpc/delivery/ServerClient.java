@@ -249,7 +249,7 @@ public final class ServerClient {
             Outcome<RpcResponse<R>> result =
                     ticketed && outcome instanceof Outcome.Failure<byte[]>(CallFailedException failed) && failed.sent()
                             ? new Outcome.Failure<>(unknown(failed.getMessage()))
-                            : toOutcome(server, method, outcome);
+                            : toOutcome(method, outcome);
             if (outcome instanceof Outcome.Failure<byte[]>(Throwable cause)
                     && !(cause instanceof RemoteException rejected
                             && rejected.code() != ErrorCode.NO_LEADER
@@ -264,10 +264,10 @@ public final class ServerClient {
         return response;
     }
 
-    private <R> Outcome<RpcResponse<R>> toOutcome(ServerAddress server, Method<?, R> method, Outcome<byte[]> outcome) {
+    private <R> Outcome<RpcResponse<R>> toOutcome(Method<?, R> method, Outcome<byte[]> outcome) {
         return switch (outcome) {
             case Outcome.Success<byte[]>(byte[] body) -> decode(method, body);
-            case Outcome.Failure<byte[]>(Throwable cause) -> new Outcome.Failure<>(failure(server, method, cause));
+            case Outcome.Failure<byte[]>(Throwable cause) -> new Outcome.Failure<>(failure(method, cause));
         };
     }
 
@@ -294,11 +294,10 @@ public final class ServerClient {
                 : new RpcException(CALL_ERROR_PREFIX + "the request may have been applied: " + full.getMessage());
     }
 
-    private RuntimeException failure(ServerAddress server, Method<?, ?> method, Throwable cause) {
+    private RuntimeException failure(Method<?, ?> method, Throwable cause) {
         return switch (cause) {
             case RemoteException rejected ->
-                MovableCallException.wrapIfMovable(
-                        remoteError(method, rejected), rejected, method, destination.rejectsOnlyBeforeWriting(server));
+                MovableCallException.wrapIfMovable(remoteError(method, rejected), rejected, method);
             case CallFailedException failed
             when !failed.sent() -> new TryAgainException(CONNECT_ERROR_PREFIX + failed.getMessage());
             case CallFailedException failed

@@ -23,14 +23,6 @@ public interface Destination {
         return false;
     }
 
-    /**
-     * Returns whether the server is known to report a limit only for a write that it has not executed. Praetor up to 0.7.0
-     * also reports one afterward, if it has no room for the response.
-     */
-    default boolean rejectsOnlyBeforeWriting(ServerAddress server) {
-        return false;
-    }
-
     /** Called if a server did not respond or had no leader. */
     default void failed(ServerAddress server, String method, String reason) {}
 

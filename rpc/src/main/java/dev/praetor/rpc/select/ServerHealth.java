@@ -96,11 +96,6 @@ public final class ServerHealth implements Destination, ServerRebalancer.Servers
     }
 
     @Override
-    public boolean rejectsOnlyBeforeWriting(ServerAddress server) {
-        return servers.rejectsOnlyBeforeWriting(server);
-    }
-
-    @Override
     public void failed(ServerAddress server, String method, String reason) {
         // A server reports another datacenter's outage to its callers, and would otherwise log each of their requests.
         log.atLevel(context.network() == Network.LAN ? Level.ERROR : Level.DEBUG)

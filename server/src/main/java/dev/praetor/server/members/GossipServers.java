@@ -1,7 +1,6 @@
 package dev.praetor.server.members;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.praetor.gossip.cluster.PraetorTag;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.rpc.select.ServerChoice;
@@ -73,12 +72,6 @@ public final class GossipServers implements ServerChoice {
 
     private boolean isKnown(@Nullable ServerAddress address) {
         return servers.get().stream().anyMatch(server -> server.rpcAddress().equals(address));
-    }
-
-    @Override
-    public boolean rejectsOnlyBeforeWriting(ServerAddress address) {
-        return servers.get().stream()
-                .anyMatch(server -> server.rpcAddress().equals(address) && !PraetorTag.isBefore080(server.member()));
     }
 
     @Override

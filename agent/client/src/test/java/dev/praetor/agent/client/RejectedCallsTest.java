@@ -115,21 +115,9 @@ class RejectedCallsTest {
         assertThat(agent.health.server()).as("its own probe succeeds").isEqualTo(first);
     }
 
-    /** Without gossip, an agent cannot tell which server is behind an address, so every server's release counts. */
     @ParameterizedTest
-    @CsvSource({
-        "gossip, 0.8.0+a, 0.7.0+a, true",
-        "gossip, 0.10.0+a, 0.8.0+a, true",
-        "gossip, 0.7.0+a, 0.8.0+a, false",
-        "gossip, '', 0.8.0+a, false",
-        "heartbeats, 0.8.0+a, 0.9.0+a, true",
-        "heartbeats, 0.7.0+a, 0.8.0+a, false",
-        "heartbeats, 0.8.0+a, 0.7.0+a, false"
-    })
-    void aLimitMovesATransactionUnlessTheServerMayHaveAppliedIt(
-            String kind, String build, String others, boolean moves) {
-        servers.alive().forEach(server -> servers.install(server.rpcAddress(), others));
-        servers.install(first, build);
+    @CsvSource({"gossip", "heartbeats"})
+    void aLimitMovesATransaction(String kind) {
         Agent subject = kind.equals("gossip") ? agent : servers.agentWithoutGossip(Seed.VALUE);
         ServerAddress limited = subject.health.server();
         servers.inject(limited, Fault.RATE_LIMITED);
@@ -137,8 +125,8 @@ class RejectedCallsTest {
         send(subject.router, KvMethods.APPLY);
         advance(100);
 
-        assertThat(outcomes).containsExactlyInAnyOrder(moves ? "ok" : "rpc error making call: " + LIMITED, "ok");
-        assertThat(receiversOf("Txn.Apply")).hasSize(moves ? 2 : 1).doesNotHaveDuplicates();
+        assertThat(outcomes).containsExactly("ok", "ok");
+        assertThat(receiversOf("Txn.Apply")).hasSize(2).doesNotHaveDuplicates();
     }
 
     @ParameterizedTest

@@ -122,9 +122,6 @@ public final class HeartbeatSender implements ServerChoice, AutoCloseable {
     /** Whether no server responded in the last round, not even with an error. */
     private volatile boolean unreachable;
 
-    /** Whether every server runs 0.8.0 or later. An address, such as a load balancer's, may lead to any of them. */
-    private volatile boolean allAtLeast080;
-
     private volatile List<InetSocketAddress> learned = List.of();
     private volatile List<InetSocketAddress> configured = List.of();
     private volatile HeartbeatResponse lastResponse = HeartbeatResponseCodec.ZERO;
@@ -308,10 +305,6 @@ public final class HeartbeatSender implements ServerChoice, AutoCloseable {
         reason = "";
         lastResponse = response;
         List<AdvertisedServer> servers = response.servers();
-        if (servers != null) {
-            allAtLeast080 = !servers.isEmpty()
-                    && servers.stream().allMatch(each -> each.tags() != null && PraetorTag.isAtLeast080(each.tags()));
-        }
         timings = new HeartbeatTimings(response.timeout());
         lastResponseAt = transport.clock().nanoTime();
         firstResponseAt = firstResponseAt == null ? lastResponseAt : firstResponseAt;
@@ -431,11 +424,6 @@ public final class HeartbeatSender implements ServerChoice, AutoCloseable {
     @Override
     public boolean isLoadBalancer(ServerAddress server) {
         return !learned.contains(server.address());
-    }
-
-    @Override
-    public boolean rejectsOnlyBeforeWriting(ServerAddress server) {
-        return allAtLeast080;
     }
 
     @Override
