@@ -144,10 +144,9 @@ public final class CatalogProto {
                 fields.field(2, "Port", INT32);
             });
 
-    /** Praetor 0.3 and 0.4 swapped the first two numbers, and their agents and peers may still be connected. */
     static final MessageType<ServicePort> SERVICE_PORT = FILE.message("ServicePort", ServicePort.class, fields -> {
-        fields.field(1, "Port", INT32).formerly(2);
-        fields.field(2, "Name", STRING).formerly(1);
+        fields.field(1, "Port", INT32);
+        fields.field(2, "Name", STRING);
         fields.field(3, "Default", BOOL).heldIn("isDefault");
     });
 

@@ -29,10 +29,6 @@ public record Field(int number, String name, ValueType type, Label label, boolea
         MAP
     }
 
-    Field withNumber(int other) {
-        return new Field(other, name, type, label, nullable, oneof);
-    }
-
     Class<?> javaType() {
         return switch (label) {
             case SINGULAR -> type.javaType();

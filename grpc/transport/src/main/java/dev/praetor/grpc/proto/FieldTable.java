@@ -4,8 +4,6 @@ import dev.praetor.base.protobuf.WireType;
 import dev.praetor.grpc.proto.Field.Label;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,9 +27,6 @@ public final class FieldTable {
             @Nullable Object constant) {}
 
     private final List<Row> rows = new ArrayList<>();
-
-    /** The former numbers of fields, by position in the table. */
-    private final Map<Integer, Integer> formerNumbers = new TreeMap<>();
 
     FieldTable() {}
 
@@ -84,23 +79,9 @@ public final class FieldTable {
         return this;
     }
 
-    /**
-     * Also reads and writes the last field, which must be a scalar, under the number that an earlier release gave it.
-     * Another field may have that number now if its wire type differs, because decoders skip the type that they do not
-     * expect.
-     */
-    public FieldTable formerly(int number) {
-        formerNumbers.put(rows.size() - 1, number);
-        return this;
-    }
-
     private FieldTable add(Field field) {
         rows.add(new Row(field, field.name().replace("_", ""), null));
         return this;
-    }
-
-    Map<Integer, Integer> formerNumbers() {
-        return formerNumbers;
     }
 
     List<Row> rows() {

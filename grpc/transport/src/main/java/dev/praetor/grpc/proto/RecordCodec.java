@@ -30,11 +30,7 @@ final class RecordCodec {
             @Nullable VarHandle getter,
             @Nullable Object constant) {}
 
-    /** A field under its former number, and its position in the table. */
-    private record Alias(Field field, int position) {}
-
     private final Binding[] bindings;
-    private final Alias[] aliases;
     private final int[] numbers;
     private final Constructor<?> constructor;
 
@@ -68,10 +64,6 @@ final class RecordCodec {
         } catch (ReflectiveOperationException cause) {
             throw new IllegalArgumentException("cannot access " + type, cause);
         }
-        aliases = table.formerNumbers().entrySet().stream()
-                .map(former ->
-                        new Alias(rows.get(former.getKey()).field().withNumber(former.getValue()), former.getKey()))
-                .toArray(Alias[]::new);
     }
 
     private static @Nullable Object zeroOf(Class<?> type) {
@@ -111,18 +103,11 @@ final class RecordCodec {
 
     void write(MessageWriter out, Object record) {
         for (Binding binding : bindings) {
-            write(out, record, binding, binding.field());
-        }
-        for (Alias alias : aliases) {
-            write(out, record, bindings[alias.position()], alias.field());
-        }
-    }
-
-    private static void write(MessageWriter out, Object record, Binding binding, Field field) {
-        VarHandle getter = binding.getter();
-        Object value = getter == null ? binding.constant() : get(getter, record);
-        if (value != null) {
-            field.write(out, value);
+            VarHandle getter = binding.getter();
+            Object value = getter == null ? binding.constant() : get(getter, record);
+            if (value != null) {
+                binding.field().write(out, value);
+            }
         }
     }
 
@@ -175,7 +160,6 @@ final class RecordCodec {
             if (index < 0
                     || bindings[index].component() < 0
                     || in.wireType() != bindings[index].field().wireType()) {
-                readAlias(number, in, partial);
                 continue;
             }
             Field field = bindings[index].field();
@@ -184,15 +168,6 @@ final class RecordCodec {
                 clearOneof(field.oneof(), partial);
             }
             partial.values[index] = value;
-        }
-    }
-
-    private void readAlias(int number, MessageReader in, Partial partial) {
-        for (Alias alias : aliases) {
-            if (alias.field().number() == number && alias.field().wireType() == in.wireType()) {
-                partial.values[alias.position()] = alias.field().read(in, partial.values[alias.position()]);
-                return;
-            }
         }
     }
 
