@@ -15,7 +15,6 @@ import dev.praetor.agent.http.AclGuard;
 import dev.praetor.agent.http.handler.agent.ClusterApi;
 import dev.praetor.agent.http.handler.agent.LocalApi;
 import dev.praetor.agent.http.handler.agent.LocalStats;
-import dev.praetor.agent.local.AssignedPorts;
 import dev.praetor.agent.local.CatalogPush;
 import dev.praetor.agent.local.DefinitionStore;
 import dev.praetor.agent.local.DefinitionWarnings;
@@ -36,7 +35,6 @@ import dev.praetor.agent.local.SavedResult;
 import dev.praetor.agent.local.SidecarSettings;
 import dev.praetor.agent.local.StoredDefinitions;
 import dev.praetor.agent.sync.AntiEntropy;
-import dev.praetor.agent.sync.CatalogPorts;
 import dev.praetor.agent.sync.SyncSettings;
 import dev.praetor.base.Lists;
 import dev.praetor.base.reply.Reply;
@@ -71,7 +69,6 @@ public final class LocalComponents implements AutoCloseable {
     private final AntiEntropy antiEntropy;
     private final CentralConfigWatches centralConfig;
     private final Registrar registrar;
-    private final CatalogPorts catalogPorts;
     private final CriticalServiceReaper criticalServices;
     private final AgentTokens tokens;
     private final Timers timers;
@@ -148,22 +145,12 @@ public final class LocalComponents implements AutoCloseable {
         state.listen(new RegistrationWarnings(state, clock, log::warn));
         state.listen(new ExposedPorts(state, sidecarSettings.exposePorts()));
         state.listen(new PortRecorder(state, store, sidecarSettings.sidecarPorts()));
-        catalogPorts = new CatalogPorts(node, router, tokens, clock, timers);
         criticalServices = new CriticalServiceReaper(checkSettings, state, registrar, timers, clock);
     }
 
     /** The persisted and the configured definitions, from which the agent starts. */
     public record Definitions(
-            StoredDefinitions stored, List<ServiceDefinition> services, List<CheckDefinition> checks) {
-
-        boolean hasProxies() {
-            return services.stream()
-                            .anyMatch(each ->
-                                    each.sidecar() != null || !each.kind().isEmpty())
-                    || stored.services().stream()
-                            .anyMatch(each -> !each.service().kind().isEmpty());
-        }
-    }
+            StoredDefinitions stored, List<ServiceDefinition> services, List<CheckDefinition> checks) {}
 
     /**
      * Reads and validates the definitions for {@link #start}, so that an error stops the agent before it joins the cluster.
@@ -340,15 +327,12 @@ public final class LocalComponents implements AutoCloseable {
     }
 
     /**
-     * Registers the definitions and starts anti-entropy. May block on a catalog read.
+     * Registers the definitions and starts anti-entropy.
      *
      * @param results the check results of a planned restart, during which the catalog has kept this node's entries
      */
     public void start(Definitions definitions, List<SavedResult> results) {
         StoredDefinitions stored = definitions.stored();
-        if (stored.ports().equals(AssignedPorts.NONE) && !results.isEmpty() && definitions.hasProxies()) {
-            stored = stored.withPorts(catalogPorts.read());
-        }
         registrar.start(stored, definitions.services(), definitions.checks(), results, clock.wallMillis() / 1000);
         warnAbout(definitions.services(), definitions.checks());
         antiEntropy.start(

@@ -83,63 +83,6 @@ final class UpgradeRemediesTest extends RemedyScenarios {
         unfinished.clears();
     }
 
-    @Test
-    void olderClientAgent() throws Exception {
-        // The old release follows node_name, although its certificate is for the name that it joined with.
-        Node client = join("c1", false).configure("name", "node_name = \"renamed\"");
-        Node drained = join("c2", false);
-        first.terminate();
-        assertHasData(s1.start());
-        doctor.prepare("operator", "finish-upgrade");
-
-        String[] trials = {"history", "-kind=trial"};
-        String[] drain = {"maint", "-enable", "-node=c2"};
-        try (TestAgent _ = drained.launch(old.executable())) {
-            drained.doctor()
-                    .follow(doctor.awaitOutput("Upgrade it, or run on that node", drain), "maint")
-                    .assertSuccess();
-            eventually(() -> assertThat(s1.get("/v1/health/node/c2").join()).contains("_node_maintenance"));
-            drained.doctor().prepare("maint", "-disable");
-            drained.doctor().awaitOutput("upgrade the agent", trials);
-        }
-        drained.start().doctor().prepare(trials);
-        doctor.prepare(drain);
-
-        try (TestAgent _ = client.launch(old.executable())) {
-            eventually(() -> assertThat(doctor.run("members").output()).containsPattern("renamed .* alive"));
-            assertHasData(client);
-            // The upgraded agent reads its name from this file, which is flushed in the background.
-            eventually(() -> assertThat(client.file("data/serf/local.snapshot"))
-                    .content()
-                    .contains("renamed"));
-        }
-        String warning = logUntil(client, "Remove the node and join it again with -node");
-        // Only an upgraded agent tells the servers whose certificate it uses, so they must see it return.
-        eventually(() -> assertThat(doctor.run("members").output()).containsPattern("renamed .* failed"));
-        client.start();
-        eventually(() -> assertThat(doctor.run("members").output()).containsPattern("renamed .* alive"));
-        doctor.awaitOutput("stop that agent first", "force-leave", "-prune", "c1");
-        client.close();
-        doctor.prepare("force-leave", "-prune", "c1");
-        joinAgain(client, warning, false, "-node=renamed");
-        client.start().doctor().prepare("services", "register", "-name=web");
-        eventually(() ->
-                assertThat(doctor.prepare("catalog", "nodes", "-service=web")).contains("\nrenamed "));
-    }
-
-    @Test
-    void olderServers() throws Exception {
-        Node client = join("c1", false).start();
-        assertHasData(client);
-        String[] drain = {"maint", "-enable", "-node=s1"};
-        client.doctor().awaitOutput("Upgrade them, or run the maint command on the node itself", drain);
-
-        first.terminate();
-        first = s1.launch(Release.oldestAccepted(directory).executable());
-        client.doctor().prepare(drain);
-        eventually(() -> assertThat(s1.get("/v1/health/node/s1").join()).contains("_node_maintenance"));
-    }
-
     @AfterEach
     void stopFirstServer() {
         if (first != null) {

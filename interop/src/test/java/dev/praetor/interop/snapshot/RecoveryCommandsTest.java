@@ -75,7 +75,7 @@ final class RecoveryCommandsTest {
         assertThat(repair(data(), "-keep-data", "-yes").assertSuccess()).contains("Cancel the requested repair");
         try (TestAgent server = TestAgent.start(directory, flags())) {
             assertThat(server.get("/v1/kv/only?raw").body()).isEqualTo("copy");
-            // Earlier releases lock only the log.
+            // A server that could not create this file locks only its databases.
             Files.delete(data().resolve("server.lock"));
             assertFails(repair(data(), "-yes"), "a running server is using");
         }

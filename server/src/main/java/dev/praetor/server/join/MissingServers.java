@@ -45,7 +45,7 @@ public record MissingServers(List<String> lost, List<String> notRevoked) {
                                 member -> member.status() != MemberStatus.LEFT && name.equalsIgnoreCase(member.name()));
         List<String> enrolled = state.table(JoinTables.NODES).rows().prefix(new byte[0]).toList().stream()
                 .filter(EnrolledNode::server)
-                .filter(node -> RenamedMembers.of(node, state, members).isEmpty())
+                .filter(node -> RenamedMembers.of(node, members).isEmpty())
                 .map(EnrolledNode::name)
                 .toList();
         Map<Boolean, List<String>> hasLeft = Stream.concat(enrolled.stream(), ServerMark.LOST.names(state).stream())

@@ -25,7 +25,7 @@ public record QuorumGuard(ServerContext context) {
         EnrolledNode enrolled = JoinTables.node(state, node);
         List<Member> renamed = enrolled == null
                 ? List.of()
-                : RenamedMembers.of(enrolled, state, context.pools().lan().members());
+                : RenamedMembers.of(enrolled, context.pools().lan().members());
         for (Member member : renamed) {
             String objection = member.status() == MemberStatus.ALIVE
                     ? "the live member " + GoQuote.quote(member.name()) + " appears to use the certificate of "

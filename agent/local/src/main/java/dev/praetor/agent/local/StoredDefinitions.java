@@ -35,9 +35,4 @@ public record StoredDefinitions(
             List<LocalService> services, List<LocalCheck> checks, List<CheckState> states, List<SentTags> sentTags) {
         this(services, checks, states, sentTags, Map.of(), AssignedPorts.NONE, Set.of(), List.of());
     }
-
-    public StoredDefinitions withPorts(AssignedPorts others) {
-        return new StoredDefinitions(
-                services, checks, states, sentTags, registeredMillis, others, damagedChecks, damagedOwners);
-    }
 }

@@ -1,6 +1,5 @@
 package dev.praetor.agent.sync;
 
-import dev.praetor.agent.local.AssignedPorts;
 import dev.praetor.agent.local.LocalCheck;
 import dev.praetor.agent.local.LocalService;
 import dev.praetor.agent.local.LocalSnapshot;
@@ -20,7 +19,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -186,12 +184,6 @@ final class RemoteView {
 
     synchronized @Nullable HealthCheck check(String id) {
         return checks.get(id);
-    }
-
-    synchronized AssignedPorts ports() {
-        return new AssignedPorts(
-                services.values().stream().collect(Collectors.toMap(NodeService::id, NodeService::port)),
-                checks.values().stream().collect(Collectors.toMap(HealthCheck::checkId, HealthCheck::exposedPort)));
     }
 
     synchronized boolean hasOwnNode() {

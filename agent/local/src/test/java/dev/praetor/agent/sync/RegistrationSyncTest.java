@@ -8,7 +8,6 @@ import dev.praetor.agent.check.RunningChecks;
 import dev.praetor.agent.config.Settings;
 import dev.praetor.agent.config.key.AclKeys;
 import dev.praetor.agent.definition.ConfiguredDefinitions;
-import dev.praetor.agent.local.AssignedPorts;
 import dev.praetor.agent.local.CheckTypes;
 import dev.praetor.agent.local.DefinitionStore;
 import dev.praetor.agent.local.Done;
@@ -164,15 +163,6 @@ class RegistrationSyncTest extends SyncFixture {
                 "",
                 Origin.API,
                 false));
-    }
-
-    @Test
-    void readsTheAssignedPortsFromTheCatalog() {
-        registerWithSidecar();
-        CatalogPorts ports = new CatalogPorts(NODE, catalog, tokens, clock, timers);
-        assertThat(ports.read().sidecars()).containsEntry("web-sidecar-proxy", 21000);
-        catalog.failure = "No cluster leader";
-        assertThat(ports.read()).isEqualTo(AssignedPorts.NONE);
     }
 
     @Test

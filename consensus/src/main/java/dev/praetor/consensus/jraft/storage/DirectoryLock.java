@@ -59,7 +59,7 @@ public final class DirectoryLock implements AutoCloseable {
     public static DirectoryLock forCommand(Path directory) throws IOException {
         DirectoryLock lock = new DirectoryLock();
         try (DirectoryLock probe = new DirectoryLock()) {
-            // Releases before 0.8.0 lock only their databases.
+            // A server that could not create its lock file holds only the locks of its databases.
             if (lock.share(directory.resolveSibling(NAME))
                     && lock.share(directory.resolve("log/LOCK"))
                     && probe.share(directory.resolveSibling("history/LOCK"))) {

@@ -2,7 +2,6 @@ package dev.praetor.server.endpoint.maintenance;
 
 import dev.praetor.base.reply.Reply;
 import dev.praetor.gossip.Member;
-import dev.praetor.gossip.cluster.PraetorTag;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.error.ErrorMessages;
@@ -23,7 +22,6 @@ import dev.praetor.state.catalog.CatalogReads;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -53,10 +51,7 @@ record CatalogMaintenanceSet(ServerContext context, MaintenanceOrders orders, Se
             case NOBODY -> setInCatalog(change, caller);
             case FAILED -> refuse(MaintenanceMessages.down(change));
             case OTHER -> refuse(MaintenanceMessages.consul(change));
-            case PRAETOR ->
-                PraetorTag.isBefore080(Objects.requireNonNull(member))
-                        ? refuse(MaintenanceMessages.older(change))
-                        : setOnAgent(change, caller);
+            case PRAETOR -> setOnAgent(change, caller);
         };
     }
 

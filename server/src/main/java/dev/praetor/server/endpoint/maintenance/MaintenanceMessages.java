@@ -75,11 +75,6 @@ final class MaintenanceMessages {
                 + "Run on that node: consul " + command(change);
     }
 
-    static String older(MaintenanceChange change) {
-        return agent(change) + " runs a Praetor release before 0.8.0." + UNCHANGED
-                + "Upgrade it, or run on that node: praetor " + command(change);
-    }
-
     static String expired(MaintenanceChange change) {
         return agent(change) + " did not respond within " + GoDuration.format(MaintenanceOrders.CLAIM_TIMEOUT) + "."
                 + UNCHANGED + "Check that it is running, and that its agent token has node:write.";

@@ -443,15 +443,15 @@ class JoinTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0.7.0, true", "0.7.0, false", "0.8.0, true", "0.8.0, false"})
-    void serverIsNotRevokedWhileItRunsUnderAnotherName(String release, boolean oldNameListed) {
+    @CsvSource({"true", "false"})
+    void serverIsNotRevokedWhileItRunsUnderAnotherName(boolean oldNameListed) {
         NodeClaim claim = claim(server.call(JoinMethods.ENROLL, request(token(true, 1), "s4")));
         String id = UUID.randomUUID().toString();
         if (oldNameListed) {
             cluster.gossip.alive(FakeGossip.client("s4", id));
             cluster.gossip.left("s4");
         }
-        startRenamed(id, release, release.equals("0.7.0") ? EnrollmentTag.NONE : new EnrollmentTag(claim.id(), true));
+        startRenamed(id, new EnrollmentTag(claim.id(), true));
         RemoveRequest prune = new RemoveRequest("", "s4", "", false, TestServer.NO_TOKEN);
         String objection = "the live member \"s4-prod\" appears to use the certificate of \"s4\"";
 
@@ -465,23 +465,22 @@ class JoinTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0.7.0, '', true", "0.8.0, '', false", "0.8.0, another, false"})
-    void renamedOrManualServerProtectsNoOtherNode(String release, String enrollment, boolean listed) {
+    @CsvSource({"'', true", "'', false", "another, false"})
+    void renamedOrManualServerProtectsNoOtherNode(String enrollment, boolean listed) {
         server.call(JoinMethods.ENROLL, request(token(true, 1), "s5"));
         if (listed) {
             cluster.gossip.alive(FakeGossip.client("s5", UUID.randomUUID().toString()));
             cluster.gossip.left("s5");
         }
-        startRenamed(UUID.randomUUID().toString(), release, new EnrollmentTag(enrollment, true));
+        startRenamed(UUID.randomUUID().toString(), new EnrollmentTag(enrollment, true));
 
         assertThat(server.call(JoinMethods.REMOVE, new RemoveRequest("", "s5", "", false, TestServer.NO_TOKEN)))
                 .isTrue();
     }
 
-    private void startRenamed(String id, String release, EnrollmentTag enrollment) {
+    private void startRenamed(String id, EnrollmentTag enrollment) {
         Member member = FakeGossip.server("s4-prod", id, 9304, enrollment.addTo(Map.of()));
-        cluster.gossip.alive(
-                ServerTags.member(member.name(), member.address(), PraetorTag.addTo(member.tags(), release + "+1a2b")));
+        cluster.gossip.alive(ServerTags.member(member.name(), member.address(), PraetorTag.addTo(member.tags())));
     }
 
     private Optional<String> departedServers(String... raftPeers) {

@@ -194,8 +194,7 @@ class MaintenanceModuleTest {
 
     @Test
     void explainsWhyAnAgentCannotTakeOrders() {
-        agent(tags -> PraetorTag.addTo(tags, "0.7.0+1a2b"));
-        assertThat(drain().value().refusal()).contains("before 0.8.0", "praetor maint -enable -service=web-1");
+
         agent(tags -> tags);
         assertThat(drain().value().refusal()).contains("runs Consul", "consul maint -enable -service=web-1");
         cluster.gossip.failed("web1");
