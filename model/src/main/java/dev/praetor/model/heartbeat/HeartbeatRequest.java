@@ -14,9 +14,9 @@ import java.time.Duration;
  * @param serversHash the hash of the server list that the agent has
  * @param cursor from the last response. If another server sent that, the receiver responds without waiting
  * @param lookback how old an event may be that such a receiver sends, because the agent may have missed it
- * @param processSecret a random value that identifies the agent's process; empty from 0.5.0
+ * @param processSecret a random value that identifies the agent's process
  * @param admittedIndex the status index of the last response that admitted this process, or 0
- * @param voucher from the last response; empty before 0.7.0
+ * @param voucher from the last response
  */
 @GoStruct("HeartbeatRequest")
 public record HeartbeatRequest(

@@ -47,6 +47,9 @@ record AgentRules(String datacenter, Consensus consensus, AllMembers members, Bo
             throw new RpcException("Invalid heartbeat: it needs a node name and a UUID, but has "
                     + GoQuote.quote(agent.name()) + " and " + GoQuote.quote(agent.id()));
         }
+        if (request.processSecret().isEmpty()) {
+            throw new RpcException("Invalid heartbeat: it has no process secret");
+        }
         InetAddress address = GoAddress.parse(agent.address());
         if (address == null || !GoAddress.text(address).equals(agent.address())) {
             throw new RpcException("Invalid heartbeat: " + GoQuote.quote(agent.address()) + " is not an IP address");

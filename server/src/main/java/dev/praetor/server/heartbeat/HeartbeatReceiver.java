@@ -100,7 +100,7 @@ final class HeartbeatReceiver {
         long expires;
         long overdueAt;
 
-        /** Empty for an agent of 0.5.0, and null while only a pending process has sent heartbeats. */
+        /** Null while only a pending process has sent heartbeats. */
         @Nullable
         String processSecret;
 
@@ -169,12 +169,9 @@ final class HeartbeatReceiver {
         Reply<HeartbeatResponse> reply;
         synchronized (this) {
             long now = clock.nanoTime();
-            boolean isNewProcess = !request.processSecret().isEmpty()
-                    && holder(request.agent(), request.processSecret()) != Holder.THIS_PROCESS;
+            boolean isNewProcess = holder(request.agent(), request.processSecret()) != Holder.THIS_PROCESS;
             Attachment attachment = attach(key, request.agent(), request.leaving());
-            if (isNewProcess || attachment.processSecret == null) {
-                attachment.processSecret = request.processSecret();
-            }
+            attachment.processSecret = request.processSecret();
             restartTimers(attachment, now);
             rivalResponses = attachment.endRivalQueries(true);
             superseded = attachment.held;

@@ -95,12 +95,11 @@ final class ProcessAdmission {
 
     /** A process that only moves here needs no check, unless its node may have failed and gone to another process. */
     private boolean isAdmitted(HeartbeatRequest request) {
-        return request.processSecret().isEmpty()
-                || switch (receiver.holder(request.agent(), request.processSecret())) {
-                    case THIS_PROCESS -> true;
-                    case ANOTHER_PROCESS -> false;
-                    case NONE -> request.admittedIndex() != 0 && request.admittedIndex() >= rowIndex(request);
-                };
+        return switch (receiver.holder(request.agent(), request.processSecret())) {
+            case THIS_PROCESS -> true;
+            case ANOTHER_PROCESS -> false;
+            case NONE -> request.admittedIndex() != 0 && request.admittedIndex() >= rowIndex(request);
+        };
     }
 
     /** Checking a clone at each attempt would let it in as soon as the holder needs a few seconds to change servers. */

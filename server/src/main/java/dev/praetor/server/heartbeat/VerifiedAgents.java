@@ -49,7 +49,7 @@ final class VerifiedAgents {
         }
 
         boolean hasProcess(HeartbeatRequest request) {
-            return !request.processSecret().isEmpty() && MessageDigest.isEqual(process, processDigest(request));
+            return MessageDigest.isEqual(process, processDigest(request));
         }
 
         boolean hasToken(HeartbeatRequest request) {
@@ -140,7 +140,7 @@ final class VerifiedAgents {
     }
 
     /**
-     * A restarted process, or one from 0.5.0, can show only the same token. Others may have that too, so it is not enough
+     * A restarted process can show only the same token. Others may have that too, so it is not enough
      * for a leave, or once it was rejected.
      */
     @GuardedBy("this")

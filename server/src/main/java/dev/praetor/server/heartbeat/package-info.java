@@ -49,7 +49,7 @@
  * <h2>Restarts and clones</h2>
  *
  * <p>Private addresses repeat, so a cloned machine can have an agent's name, ID and address. Each process therefore sends a
- * random <em>process secret</em>. It is not stored in the row, which keeps the format of 0.5.0.
+ * random <em>process secret</em>. It is not stored in the row.
  *
  * <ul>
  *   <li>A new process is <em>pending</em>: it keeps a live node alive, but cannot leave and does not sync. Its server asks

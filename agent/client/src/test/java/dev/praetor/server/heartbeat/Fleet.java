@@ -172,8 +172,8 @@ final class Fleet implements AutoCloseable {
         /** Whether only the load balancer can be reached. */
         boolean behindBalancer;
 
-        /** Whether its requests lack the fields that 0.5.0 does not have. */
-        boolean isOldRelease;
+        /** Whether its requests lack the process secret. */
+        boolean omitsSecret;
 
         /** Runs when the sender would resolve its configured names again. */
         Runnable onInterrupted = () -> {};
@@ -266,7 +266,7 @@ final class Fleet implements AutoCloseable {
                         .calls()
                         .call(
                                 method,
-                                isOldRelease ? asOldRelease(body) : body,
+                                omitsSecret ? withoutSecret(body) : body,
                                 new CallOrigin(BALANCER, false, WriteOrigin.UNKNOWN, certificate))
                         .whenDone(outcome -> send(
                                 server,
@@ -279,13 +279,12 @@ final class Fleet implements AutoCloseable {
             return reply;
         }
 
-        private static byte[] asOldRelease(byte[] body) {
+        private static byte[] withoutSecret(byte[] body) {
             HeartbeatRequest request = MsgpackReader.decode(body, HeartbeatRequestCodec.INSTANCE);
             return MsgpackWriter.encode(
                     HeartbeatRequestBuilder.from(request)
                             .processSecret("")
-                            .admittedIndex(0)
-                            .voucher("")
+                            
                             .build(),
                     HeartbeatRequestCodec.INSTANCE);
         }

@@ -118,9 +118,7 @@ class HeartbeatTokensTest {
     @ParameterizedTest
     @EnumSource(names = {"SILENT", "DOWN", "RATE_LIMITED"})
     void agentStaysAliveWhileItsTokenCannotBeVerifiedAndFailsWhenItDies(Primary outage) {
-        Agent released = fleet.join(Fleet.details("old", 2), createToken("old").secretId(), Fleet.SERVERS);
-        released.isOldRelease = true;
-        fleet.advance(2);
+
         primary = outage;
         fleet.advance(GRACE + 60);
         assertThat(fleet.everCritical).isEmpty();
@@ -138,7 +136,7 @@ class HeartbeatTokensTest {
         primary = state;
         fleet.join(Fleet.details("new", 2), other, Fleet.SERVERS);
         fleet.join(WEB, other, Fleet.SERVERS).leave();
-        fleet.join(WEB, other, Fleet.SERVERS).isOldRelease = true;
+        fleet.join(WEB, other, Fleet.SERVERS).omitsSecret = true;
         fleet.join(WEB, other, Fleet.SERVERS);
         fleet.advance(60);
         assertThat(fleet.health("new")).isEqualTo("absent");
@@ -232,14 +230,14 @@ class HeartbeatTokensTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void revokedTokenIsWorthNothingToAnotherProcess(boolean isOldRelease) {
+    void revokedTokenIsWorthNothingToAnotherProcess(boolean omitsSecret) {
         revoke();
         Agent leaver = fleet.join(WEB, token.secretId(), Fleet.SERVERS);
-        leaver.isOldRelease = isOldRelease;
+        leaver.omitsSecret = omitsSecret;
         leaver.leave();
-        fleet.join(WEB, token.secretId(), Fleet.SERVERS).isOldRelease = isOldRelease;
+        fleet.join(WEB, token.secretId(), Fleet.SERVERS).omitsSecret = omitsSecret;
         fleet.advance(60);
-        assertThat(leaver.error).contains("ACL not found");
+        assertThat(leaver.error).contains(omitsSecret ? "no process secret" : "ACL not found");
         assertThat(fleet.health("web")).isEqualTo("passing");
 
         web.close();

@@ -275,9 +275,9 @@ class HeartbeatsTest {
         // Each gets a heartbeat through every 24 seconds, so one of them returns every 6.
         for (int turn = 0; turn < 8; turn++) {
             Agent brief = fleet.join(Fleet.details("n" + turn % 4, 2 + turn % 4), "", Fleet.SERVERS);
-            brief.isOldRelease = true;
-            brief.close();
-            fleet.advance(turn == 4 ? 4 : 6);
+            fleet.advance(1);
+ brief.close();
+ fleet.advance(turn == 4 ? 3 : 5);
             if (turn == 4) {
                 assertThat(fleet.health("victim")).isEqualTo("passing");
                 victim.close();

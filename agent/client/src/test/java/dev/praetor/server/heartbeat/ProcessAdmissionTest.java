@@ -47,10 +47,9 @@ class ProcessAdmissionTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, false", "2, false", "1, true", "2, true"})
-    void cloneIsRejectedAndItsLeaveChangesNothing(int server, boolean holderIsOldRelease) {
+    @CsvSource({"1", "2"})
+    void cloneIsRejectedAndItsLeaveChangesNothing(int server) {
         Agent original = startAt(1);
-        original.isOldRelease = holderIsOldRelease;
         fleet.advance(2);
         Agent clone = startAt(server);
         Agent leavesAtOnce = startAt(server);
