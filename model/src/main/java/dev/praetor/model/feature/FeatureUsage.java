@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param oldestRelease the oldest release that has them all; empty if there are none
  * @param features the newest first
- * @param clusterVersion 0 from a server before 0.9.0
  */
 @GoStruct("FeatureUsage")
 public record FeatureUsage(String oldestRelease, @Nullable List<UsedFeature> features, int clusterVersion) {

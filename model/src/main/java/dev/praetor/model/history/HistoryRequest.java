@@ -21,11 +21,9 @@ import org.jspecify.annotations.Nullable;
  * @param oldestFirst reverses the order; not allowed with {@code diff}
  * @param follow whether the list must end before a snapshot restore whose record it would not contain
  * @param count whether to return only the number of records, regardless of the limit
- * @param collapse whether to count repeated changes instead of listing them all; earlier releases ignore it
- * @param trials whether to add records of trials. It is a separate field because earlier agents cannot decode such
- *     records, and earlier servers reject the kind
- * @param maintenance whether to add the kind {@link #MAINTENANCE}. Servers before 0.9.0 ignore this field, whereas they
- *     would reject the kind
+ * @param collapse whether to count repeated changes instead of listing them all
+ * @param trials whether to add records of trials
+ * @param maintenance whether to add the kind {@link #MAINTENANCE}
  */
 @GoStruct("HistoryRequest")
 public record HistoryRequest(

@@ -13,7 +13,7 @@ import dev.praetor.model.wire.Unsigned;
  * @param applied the requesting server's index; the peer must have reached it, so that it knows the same erasures
  * @param through the highest index to return
  * @param after the cursor from the previous page; empty for the first page
- * @param acceptsEvictions always true; without it, 0.8.0 omits the records below its last eviction
+ * @param acceptsEvictions always true; a server of the previous release compares it when its peer calls back
  */
 @GoStruct("JournalCopyRequest")
 public record JournalCopyRequest(

@@ -26,7 +26,7 @@ public record InstanceChecks(
         @OmitEmpty boolean estimated,
         @OmitEmpty List<String> warning) {
 
-    /** Stands for the checks of an instance that ACLs hide, or that an older server or agent has listed. */
+    /** Stands for the checks of an instance that ACLs hide. */
     public static final InstanceChecks UNKNOWN = new InstanceChecks(0, Duration.ZERO, true, List.of());
 
     /** Combines the checks in the catalog with the {@link ConfigReport#checkDelay} of a report. */

@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
  * @param acceptedIndex in such a rejection, the index of the last version that was not rejected; 0 if unknown
  * @param criticalCheck the ID of one of the instance's own critical checks; a node's would need {@code node:read}. It is
  *     that of maintenance mode only if no other check is critical
- * @param checks null if the report is redacted, or has passed through release 0.7
- * @param drain null unless the instance or its node is in maintenance mode. Release 0.8 omits it
- * @param registrationIndex the instance's create index, which tells it from a replacement with the same ID; 0 from release 0.8
+ * @param checks null if the report is redacted
+ * @param drain null unless the instance or its node is in maintenance mode
+ * @param registrationIndex the instance's create index, which tells it from a replacement with the same ID
  */
 @GoStruct("InstanceReport")
 public record InstanceReport(

@@ -12,8 +12,8 @@ import dev.praetor.model.wire.Key;
  * @param prefix selects the reports whose prefix starts with it or is a prefix of it
  * @param isKey whether {@code prefix} is one key, which the reports on longer prefixes do not cover
  * @param redacted whether to include hidden reports on keys that the caller may write, without their names
- * @param onlyRejected release 0.6 ignores it
- * @param unreported whether to add a row for each other instance of the listed services; release 0.8 ignores it
+ * @param onlyRejected whether to list only the reports of a rejection
+ * @param unreported whether to add a row for each other instance of the listed services
  */
 @GoStruct("ReportListRequest")
 public record ReportListRequest(

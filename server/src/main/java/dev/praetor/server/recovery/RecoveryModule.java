@@ -350,7 +350,7 @@ public final class RecoveryModule implements ServerModule {
                 .ifPresent(findings::add);
         MissingServers missing = MissingServers.of(context);
         if (!missing.lost().isEmpty()) {
-            // Agents before 0.9.0 would show this consequence instead of its cause, which they do not know.
+            // The lost servers are the cause.
             findings.removeIf(finding -> finding.problem() == Problem.TOO_FEW_SERVERS);
         }
         findings.addAll(missing.findings());

@@ -50,7 +50,6 @@ record Follower(Id id, List<InstanceReport> reports) {
         return reports.getFirst().serviceName();
     }
 
-    /** Returns 0 if an older release has listed the instance. */
     long registration() {
         return reports.getFirst().registrationIndex();
     }
@@ -71,13 +70,9 @@ record Follower(Id id, List<InstanceReport> reports) {
         return report.health().equals(Verdict.CRITICAL);
     }
 
-    /** An older release shows only the drain of an instance, and only as its critical check. */
     @Nullable
     InstanceDrain drain() {
-        InstanceReport report = reports.getFirst();
-        return report.drain() == null && HealthCheck.isMaintenance(report.criticalCheck())
-                ? new InstanceDrain(report.criticalCheck(), 0, "", false)
-                : report.drain();
+        return reports.getFirst().drain();
     }
 
     boolean isDrained() {
@@ -117,11 +112,9 @@ record Follower(Id id, List<InstanceReport> reports) {
         return Objects.requireNonNullElse(reports.getFirst().checks(), InstanceChecks.UNKNOWN);
     }
 
-    /** Leaves out the node's checks, unless an older release has listed the instance. */
+    /** Leaves out the node's checks. */
     boolean hasOwnWarning() {
-        return reports.getFirst().checks() == null
-                ? !isPassing()
-                : !checks().warning().isEmpty();
+        return !checks().warning().isEmpty();
     }
 
     /** Compares single checks too, because one that already warned would otherwise hide the others. */

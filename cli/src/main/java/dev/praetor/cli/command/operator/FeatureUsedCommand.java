@@ -31,9 +31,8 @@ public final class FeatureUsedCommand implements Command {
         } catch (ClientException e) {
             return terminal.fail("Error listing the used features: " + e.getMessage());
         }
-        // Earlier releases ignore the parameter, and return an array of the available features.
         if (!(usage instanceof Map)) {
-            return terminal.fail("Error listing the used features: the agent runs Consul or a release before 0.8.0");
+            return terminal.fail("Error listing the used features: the agent runs Consul");
         }
         if (!format.printJson(usage, terminal)) {
             print(Fields.object(usage), terminal);
@@ -42,17 +41,9 @@ public final class FeatureUsedCommand implements Command {
     }
 
     private static void print(Map<String, @Nullable Object> usage, Terminal terminal) {
-        int version = Fields.count(usage, "ClusterVersion");
-        if (version != 0) {
-            terminal.out().println("Cluster version: " + version + "\n");
-        }
-        List<Map<String, @Nullable Object>> features = Fields.objects(usage.get("Features"));
-        if (features.isEmpty()) {
-            terminal.out().println("This datacenter has used no gated feature.");
-            return;
-        }
+        terminal.out().println("Cluster version: " + Fields.count(usage, "ClusterVersion") + "\n");
         terminal.out().println("Since    Feature");
-        for (Map<String, @Nullable Object> feature : features) {
+        for (Map<String, @Nullable Object> feature : Fields.objects(usage.get("Features"))) {
             terminal.out()
                     .println(String.format(
                             Locale.ROOT, "%-7s  %s", Fields.text(feature, "Since"), Fields.text(feature, "Name")));

@@ -445,14 +445,13 @@ final class RolloutTest {
      * <pre>
      * +  passing      d  drained                                   .  no report
      * -  critical     D  drained and critical                      r  critical, as a new registration
-     *                 F  drained, and known to have failed before  o  drained, as release 0.8 lists it
+     *                 F  drained, and known to have failed before
      * </pre>
      */
     @ParameterizedTest
     @CsvSource(textBlock = """
         one is drained,                       +d +,       0, 30 WORKS drained applied
         two are drained and stop,             +dD +D +,   0, 30 WORKS drained drained applied
-        an older agent,                       +o +,       0, 30 WORKS drained applied
         the others fail,                      +d +- +-,   0, 10 UNDONE drained critical critical
         the last one fails,                   +d +-,      0, 10 UNDONE drained critical
         drained because it fails,             +-D +,      0, 30 UNDONE critical applied
@@ -495,16 +494,13 @@ final class RolloutTest {
     private static InstanceReport inState(InstanceReport report, char state) {
         InstanceReport own = TrialTest.checked(
                 InstanceReportBuilder.from(report)
-                        .health("+do".indexOf(state) >= 0 ? "passing" : "critical")
+                        .health("+d".indexOf(state) >= 0 ? "passing" : "critical")
                         .registrationIndex(state == 'r' ? LATER : 1)
                         .build(),
                 10);
         return switch (state) {
             case 'd', 'D', 'F' -> TrialTest.drained(own, state == 'F');
-            case 'o' ->
-                InstanceReportBuilder.from(TrialTest.drained(own, false))
-                        .drain(null)
-                        .build();
+
             default -> own;
         };
     }

@@ -36,13 +36,12 @@ final class FeatureUsedCommandTest {
             Oldest release with all of these features: 0.6.0
             """);
         assertThat(list("mesh", "of-a-later-release")).endsWith(": unknown\n");
-        assertThat(list()).contains("no gated feature");
     }
 
     @Test
-    void failsIfTheAgentListsTheAvailableFeaturesInstead() {
+    void failsIfTheResponseIsNotAnObject() {
         CommandResult result = run("[]");
         assertThat(result.code()).isEqualTo(1);
-        assertThat(result.error()).contains("before 0.8.0");
+        assertThat(result.error()).contains("runs Consul");
     }
 }

@@ -1,6 +1,5 @@
 package dev.praetor.server.endpoint.history;
 
-import dev.praetor.base.Lists;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
@@ -202,10 +201,7 @@ record ListHistory(JournalReads reads, ServerContext context) implements Service
 
     private static Selection selection(HistoryRequest request) {
         Set<HistoryKind> kinds = kinds(request);
-        // An agent before 0.9.0 passes the kind on, and does not set the field.
-        boolean maintenance =
-                request.maintenance() || Lists.orEmpty(request.kinds()).contains(HistoryRequest.MAINTENANCE);
-        boolean onlyMaintenance = maintenance && kinds.add(HistoryKind.CHECK);
+        boolean onlyMaintenance = request.maintenance() && kinds.add(HistoryKind.CHECK);
         return new Selection(
                 kinds,
                 Objects.requireNonNullElse(request.names(), NameFilter.ALL),
@@ -216,9 +212,7 @@ record ListHistory(JournalReads reads, ServerContext context) implements Service
     /** A trial has no net effect, so a diff omits it. */
     private static Set<HistoryKind> kinds(HistoryRequest request) {
         Set<HistoryKind> kinds = parseKinds(request.kinds());
-        if (kinds.remove(HistoryKind.TRIAL) && !request.trials()) {
-            throw HistoryException.invalid("Invalid kind \"trial\": upgrade the agent to Praetor 0.8.0 or later");
-        }
+        kinds.remove(HistoryKind.TRIAL);
         if (request.trials() && !request.diff()) {
             kinds.add(HistoryKind.TRIAL);
         }

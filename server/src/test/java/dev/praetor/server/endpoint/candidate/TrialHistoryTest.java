@@ -5,7 +5,6 @@ import static dev.praetor.server.endpoint.candidate.CanaryCluster.CHANGE;
 import static dev.praetor.server.endpoint.candidate.CanaryCluster.ID;
 import static dev.praetor.server.endpoint.candidate.CanaryCluster.request;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.praetor.base.Bytes;
 import dev.praetor.model.candidate.Canary;
@@ -121,12 +120,11 @@ class TrialHistoryTest {
     }
 
     @Test
-    void olderAgentsGetNoRecordThatTheyCannotDecode() {
+    void listsTrialsOnlyOnRequest() {
         cluster.start(CHANGE).value();
 
         assertThat(list("'Trials': true").getFirst().kind()).isEqualTo(HistoryKind.TRIAL);
         assertThat(list("'Kinds': []")).extracting(HistoryRecord::kind).doesNotContain(HistoryKind.TRIAL);
-        assertThatThrownBy(() -> list("'Kinds': ['trial']")).hasMessageContaining("upgrade the agent");
     }
 
     @Test

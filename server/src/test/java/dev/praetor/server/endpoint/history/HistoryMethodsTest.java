@@ -181,16 +181,16 @@ class HistoryMethodsTest {
                 .map(record -> record.op().text() + " " + record.id())
                 .toList();
 
-        assertThat(list.apply("'Kinds': ['maintenance']"))
+        assertThat(list.apply("'Kinds': ['maintenance'], 'Maintenance': true"))
                 .containsExactly("delete " + drain, "create _node_maintenance", "create " + drain);
         assertThat(list.apply("'Kinds': ['service'], 'Maintenance': true"))
                 .containsExactly("delete " + drain, "create _node_maintenance", "create " + drain, "create web");
         assertThat(list.apply("'Kinds': ['service']")).containsExactly("create web");
-        assertThat(list.apply("'Kinds': ['check', 'maintenance']"))
+        assertThat(list.apply("'Kinds': ['check', 'maintenance'], 'Maintenance': true"))
                 .hasSize(5)
                 .isEqualTo(list.apply("'Kinds': ['check']"));
         String otherService = token("node 'n1' { policy = 'read' }").secretId();
-        assertThat(records(leader, otherService, "'Kinds': ['maintenance']"))
+        assertThat(records(leader, otherService, "'Kinds': ['maintenance'], 'Maintenance': true"))
                 .extracting(HistoryRecord::id)
                 .containsExactly("_node_maintenance");
     }

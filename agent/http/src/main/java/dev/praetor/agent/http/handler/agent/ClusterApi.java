@@ -4,10 +4,8 @@ import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.base.reply.Reply;
-import dev.praetor.model.agentless.ClusterRegistration;
 import dev.praetor.model.agentless.OwnedInstanceRequest;
 import dev.praetor.model.agentless.OwnedInstances;
-import dev.praetor.model.agentless.OwnedInstancesCodec;
 import dev.praetor.model.agentless.OwnedListRequest;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.error.ErrorMessages;
@@ -56,11 +54,7 @@ public record ClusterApi(Api api, BooleanSupplier enabled, Executor executor) {
             Supplier<Reply<Response>> local) {
 
         Q write = call.apply(new WriteRequest(api.parameters().token(request)));
-        return call(request, method, write)
-                .otherwise(cause -> isGated(cause) && !(write instanceof ClusterRegistration)
-                        ? Reply.of(false)
-                        : Reply.failed(cause))
-                .then(done -> done ? Reply.of(owned(Response.empty())) : local.get());
+        return call(request, method, write).then(done -> done ? Reply.of(owned(Response.empty())) : local.get());
     }
 
     /**
@@ -99,8 +93,7 @@ public record ClusterApi(Api api, BooleanSupplier enabled, Executor executor) {
                                 method,
                                 call.apply(
                                         new QueryOptionsBuilder().token(token).allowStale(true)))
-                        : Reply.failed(cause))
-                .otherwise(cause -> isGated(cause) ? Reply.of(OwnedInstancesCodec.ZERO) : Reply.failed(cause));
+                        : Reply.failed(cause));
     }
 
     private <Q, R> Reply<R> call(Request request, Method<Q, R> method, Q call) {
@@ -116,10 +109,5 @@ public record ClusterApi(Api api, BooleanSupplier enabled, Executor executor) {
         return code.isDenial() || code == ErrorCode.CHECK_WITHOUT_TTL || code == ErrorCode.CONFLICT
                 ? new RpcException(code, ErrorMessages.original(cause))
                 : cause;
-    }
-
-    /** A leader of 0.8.0 rejects these methods before their first use while a server is down. */
-    private static boolean isGated(Throwable cause) {
-        return ErrorCode.of(cause) == ErrorCode.FEATURE_UNAVAILABLE;
     }
 }

@@ -97,12 +97,7 @@ record MigrationRoutes(PraetorCalls calls) {
                 calls.common().datacenter(request),
                 options.keep(),
                 new WriteRequest(calls.common().token(request)));
-        return respond(calls.call(MigrationMethods.BACK, call, request).map(status -> {
-            if (!status.phase().equals(options.phase())) {
-                throw new HttpError(409, MigrationStatus.CONFLICT + "the leader runs an older release; upgrade it");
-            }
-            return status;
-        }));
+        return respond(calls.call(MigrationMethods.BACK, call, request));
     }
 
     private static Reply<Response> respond(Reply<MigrationStatus> reply) {
