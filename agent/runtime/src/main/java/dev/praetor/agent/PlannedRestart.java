@@ -45,7 +45,7 @@ final class PlannedRestart {
     /** Long enough for an election. */
     private static final Duration NOTICE_TIMEOUT = Duration.ofSeconds(10);
 
-    private static final String UNSUPPORTED = "the servers do not support planned restarts, which need Praetor 0.6.0";
+    private static final String UNSUPPORTED = "the servers do not support planned restarts, because they run Consul";
 
     private final AgentContext agent;
     private final LocalComponents local;

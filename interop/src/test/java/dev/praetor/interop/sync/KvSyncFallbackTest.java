@@ -128,7 +128,7 @@ final class KvSyncFallbackTest {
         shop.file("new", "");
         shop.file("same", "1");
         assertThat(shop.failedSync("-wait=1m")).contains("-wait needs instance reports");
-        assertThat(shop.failedPlan("-wait=1m", "-canary=1")).contains("-canary needs Praetor 0.7.0", "runs Consul");
+        assertThat(shop.failedPlan("-wait=1m", "-canary=1")).contains("-canary needs Praetor", "runs Consul");
         assertThat(shop.sync().assertSuccess()).contains("only the write checks");
 
         assertThat(shop.sync("-prune", "-yes", "-message=m").assertSuccess())

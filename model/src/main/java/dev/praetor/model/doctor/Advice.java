@@ -228,7 +228,7 @@ public record Advice(Situation situation) {
             case CA_ROTATION_UNFINISHED ->
                 write(
                         subjects.isEmpty()
-                                ? "Wait for these agents, and upgrade any that run an earlier release"
+                                ? "Wait for these agents to confirm"
                                 : "Start the agents that are not running. If they are gone for good, run: praetor tls"
                                         + " ca rotate -remove-absent");
             case SERVER_NOT_REVOKED ->

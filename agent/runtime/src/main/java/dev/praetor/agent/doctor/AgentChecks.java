@@ -37,7 +37,7 @@ record AgentChecks(
             findings.add(Problem.MESH_DENIES_WITHOUT_ACLS.observed(
                     "Proxies on " + config.node().name()
                             + " deny connections that no intention allows, because acl.default_policy is \"deny\","
-                            + " even though ACLs are disabled. Praetor 0.8 and earlier allowed them"));
+                            + " even though ACLs are disabled"));
         }
         return findings;
     }

@@ -47,9 +47,8 @@ public final class SetupDnsCommand implements Command {
 
     private void apply(ConsulClient agent) throws ClientException {
         if (agent.get(new Target("/v1/praetor/grpc")).status() == 404) {
-            throw new ClientException(
-                    "the agent runs an earlier release, or was not set up with init or join; give it a token with:"
-                            + " praetor acl set-agent-token dns SECRET");
+            throw new ClientException("the agent was not set up with init or join; give it a token with:"
+                    + " praetor acl set-agent-token dns SECRET");
         }
         AgentResponse existing = agent.get(new Target("/v1/acl/policy/name/", DnsPolicy.NAME));
         String id = existing.status() == 404 ? "" : Fields.text(existing.object(), "ID");

@@ -139,7 +139,7 @@ public final class TokenJoinCommand implements Command {
         if (!gossips && !response.gossipKey().isEmpty()) {
             terminal.error()
                     .println("Warning: the servers do not support agents without gossip. This agent keeps trying until"
-                            + " they run Praetor 0.5.0 or later.");
+                            + " they run Praetor.");
         }
     }
 

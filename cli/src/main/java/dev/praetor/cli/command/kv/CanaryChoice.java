@@ -92,9 +92,9 @@ record CanaryChoice(List<Follower> canaries, int followers, List<String> warning
                 .limit(wanted)
                 .toList();
         if (chosen.isEmpty()) {
-            throw new ClientException(
-                    service + " has no instance that can be a canary. Upgrade its instances and their agents to"
-                            + " Praetor 0.7.0 or later, or run without -canary");
+            throw new ClientException(service
+                    + " has no instance that can be a canary. Use the Java client or kv mirror on its instances,"
+                    + " or run without -canary");
         }
         if (chosen.size() == healthy.size()) {
             warnings.add("the canaries are all healthy instances of " + service

@@ -143,11 +143,10 @@ record CanarySync(CanaryCount count, Candidates candidates, SyncWriter writer, S
             if (!Candidates.isUnsupported(e)) {
                 throw e;
             }
-            throw new ClientException("nothing was written: -canary needs Praetor 0.7.0 or later, but "
+            throw new ClientException("nothing was written: -canary needs Praetor, but "
                     + (e.status() == 404
-                            ? "the agent runs Consul or an older release"
-                            : "the servers do not support it yet. Upgrade them, and run \"praetor operator"
-                                    + " finish-upgrade\""));
+                            ? "the agent runs Consul"
+                            : "the servers do not support it: " + e.getMessage()));
         }
     }
 

@@ -48,7 +48,7 @@ public final class KvStatusCommand implements Command {
             AgentResponse response =
                     client.get(requests.read(ConfigReport.PATH, terminal).with("prefix", prefix));
             if (response.status() == 404) {
-                return terminal.fail("The agent does not support config reports. They need Praetor 0.6.0 or later.");
+                return terminal.fail("The agent does not support config reports. It runs Consul.");
             }
             List<InstanceReport> reports = response.decode(Codecs.list(InstanceReportCodec.INSTANCE));
             boolean isEmpty = reports.isEmpty();

@@ -45,7 +45,7 @@ record ReportWatcher(ConsulClient client, ScopedRequests requests, String prefix
     Reading read() throws ClientException {
         AgentResponse response = client.get(target());
         return switch (response.status()) {
-            case 404 -> unsupported("Consul and older Praetor releases lack");
+            case 404 -> unsupported("Consul lacks");
             case 501 -> unsupported("are not available: " + response.text().strip());
             default -> new Reading(reports(response), AclFiltering.of(client, response), "");
         };

@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Applies a sync with {@code /v1/txn}, for Consul and for releases without the sync endpoint. Each operation is a
+ * Applies a sync with {@code /v1/txn}, for Consul. Each operation is a
  * check-and-set. A transaction has no condition on a prefix, so for {@code wholePrefix} this compares the prefix's index
  * just before the write, and the transaction checks as many other keys as fit.
  */
@@ -31,8 +31,7 @@ record SyncTransaction(
 
     private static final int MAX_WITH_CHECKS = 64;
 
-    private static final String CAUSE =
-            "the cluster runs Consul or an older Praetor, so the change must fit into one transaction";
+    private static final String CAUSE = "the cluster runs Consul, so the change must fit into one transaction";
 
     void requireFewEnough() throws ClientException {
         if (changes.size() > MAX_OPERATIONS) {

@@ -64,8 +64,7 @@ record SyncWriter(
         if (probeMissing(SyncRequest.PATH).isPresent()) {
             transaction().requireFewEnough();
         }
-        warn.accept(
-                "the cluster runs Consul or an older Praetor, so only the write checks its permissions and limits.");
+        warn.accept("the cluster runs Consul, so only the write checks its permissions and limits.");
         for (KeyChange change : changes) {
             if (change.newValue().length() > USUAL_VALUE_LIMIT) {
                 warn.accept(KeyFiles.show(change.key()) + " has "
@@ -110,8 +109,7 @@ record SyncWriter(
         }
         @Unsigned long index = transaction().apply(cas);
         if (!message.isEmpty() && !changes.isEmpty()) {
-            terminal.error()
-                    .println("Warning: the cluster runs Consul or an older Praetor, so -message is not stored.");
+            terminal.error().println("Warning: the cluster runs Consul, so -message is not stored.");
         }
         return index;
     }

@@ -21,8 +21,7 @@ record MigrationClient(ConsulClient agent) {
         AgentResponse response = agent.get(new Target(PATH));
         if (response.status() == 404 || response.status() == 501) {
             throw new ClientException(
-                    "this agent or its server runs Consul or an older Praetor release. Set -http-addr to one of the"
-                            + " new servers");
+                    "this agent or its server runs Consul. Set -http-addr to one of the" + " new servers");
         }
         return decode(response);
     }

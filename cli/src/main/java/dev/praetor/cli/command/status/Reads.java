@@ -89,8 +89,8 @@ final class Reads {
 
     void miss(String part, ClientException failure) {
         String reason = switch (failure.status()) {
-            case 404 -> "the agent runs Consul or an older Praetor release";
-            case 501 -> "a server is down, or runs Consul or an older Praetor release";
+            case 404 -> "the agent runs Consul";
+            case 501 -> "a server is down, or runs Consul";
             default -> String.valueOf(failure.getMessage());
         };
         miss(part, reason);

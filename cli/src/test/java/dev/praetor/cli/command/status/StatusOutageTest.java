@@ -52,7 +52,7 @@ final class StatusOutageTest {
         CommandResult result = status();
         assertThat(result.code()).isEqualTo(2);
         assertThat(result.out()).containsPattern("web +down +0 of 2 +- +a +The agent is unreachable\n");
-        assertThat(result.error()).contains("failure times, changes", "runs Consul or an older Praetor release");
+        assertThat(result.error()).contains("failure times, changes", "runs Consul");
     }
 
     @Test

@@ -87,7 +87,7 @@ public final class ReadableData {
         }
         if (!audit.hasMark()) {
             warnings.add("cannot verify that the log is complete, because the record of its length is missing or"
-                    + " damaged. Releases before 0.6.0 keep none");
+                    + " damaged");
         }
         if (!audit.log.tornAppends().isEmpty()) {
             warnings.add("the log ends in an incomplete write, which was skipped. If a crash interrupted it, this"

@@ -7,9 +7,7 @@ import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Backoff;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
-import dev.praetor.gossip.cluster.PraetorTag;
 import dev.praetor.model.error.ErrorCode;
-import dev.praetor.model.heartbeat.AdvertisedServer;
 import dev.praetor.model.heartbeat.AgentDetails;
 import dev.praetor.model.heartbeat.EventCursor;
 import dev.praetor.model.heartbeat.HeartbeatRequest;
@@ -304,7 +302,6 @@ public final class HeartbeatSender implements ServerChoice, AutoCloseable {
         rounds = 0;
         reason = "";
         lastResponse = response;
-        List<AdvertisedServer> servers = response.servers();
         timings = new HeartbeatTimings(response.timeout());
         lastResponseAt = transport.clock().nanoTime();
         firstResponseAt = firstResponseAt == null ? lastResponseAt : firstResponseAt;
@@ -372,7 +369,7 @@ public final class HeartbeatSender implements ServerChoice, AutoCloseable {
     private static String explain(Throwable cause) {
         ErrorCode code = ErrorCode.of(cause);
         if (code == ErrorCode.UNKNOWN_METHOD) {
-            return "the server does not support agents without gossip; upgrade the servers to Praetor 0.5.0 or later,"
+            return "the server does not support agents without gossip; migrate the servers to Praetor,"
                     + " or set gossip_lan.enabled = true";
         }
         return cause.getMessage()

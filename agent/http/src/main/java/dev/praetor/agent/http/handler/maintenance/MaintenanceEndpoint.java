@@ -78,8 +78,8 @@ public record MaintenanceEndpoint(Api api, UnaryOperator<String> nodeOfInstance)
                         guarded
                                 ? "A server runs Consul or a Praetor release before 0.10.0, which cannot enforce"
                                         + " MinPassing or PassedWithin. Nothing was changed. Upgrade the servers."
-                                : "The servers run Consul or a Praetor release before 0.8.0. Nothing was changed."
-                                        + " Upgrade them, or run the maint command on the node itself.");
+                                : "The servers run Consul. Nothing was changed."
+                                        + " Run the maint command on the node itself.");
             case OUTCOME_UNKNOWN -> new HttpError(504, ErrorMessages.original(cause));
             case CONFLICT -> new HttpError(409, ErrorMessages.original(cause));
             default -> cause;

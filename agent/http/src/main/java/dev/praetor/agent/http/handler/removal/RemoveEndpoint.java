@@ -23,8 +23,7 @@ import dev.praetor.protocol.CatalogMethods;
 /** {@code PUT /v1/praetor/remove}: permanently removes a service instance or a node. */
 public final class RemoveEndpoint implements Handler {
     private static final String UNKNOWN_TO_SERVERS =
-            "The servers in this datacenter do not support this request: they run Consul or an older version of"
-                    + " Praetor.";
+            "The servers in this datacenter do not support this request: they run Consul.";
 
     private final Api api;
     private final CommonParameters common;
