@@ -4,7 +4,6 @@ import dev.praetor.base.Build;
 import dev.praetor.gossip.Member;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 
 /**
  * The gossip tag that distinguishes Praetor agents, both servers and clients, from real Consul agents
@@ -22,9 +21,6 @@ public final class PraetorTag {
 
     /** Holds Praetor's version and commit. Consul's {@code build} tag must keep the compatible Consul version. */
     private static final String BUILD_TAG = "praetor_build";
-
-    /** The first releases publish no build. */
-    private static final Pattern BEFORE_080 = Pattern.compile("(0\\.[0-7]\\..*)?");
 
     private PraetorTag() {}
 
@@ -65,7 +61,7 @@ public final class PraetorTag {
         return visible;
     }
 
-    /** Like {@link #without}, but keeps a Praetor agent's build, which is empty if its release does not publish one. */
+    /** Like {@link #without}, but keeps a Praetor agent's build. */
     public static Map<String, String> withOnlyBuild(Member member) {
         Map<String, String> visible = new TreeMap<>(without(member.tags()));
         if (isSet(member)) {
@@ -77,16 +73,6 @@ public final class PraetorTag {
     /** Returns a member's {@code VERSION+COMMIT}, or an empty string if it publishes none. */
     public static String buildOf(Member member) {
         return member.tag(BUILD_TAG);
-    }
-
-    /** Whether a member runs a Praetor release before 0.8.0. */
-    public static boolean isBefore080(Member member) {
-        return isSet(member) && isBefore080(buildOf(member));
-    }
-
-    /** Whether a build, which starts with its version, is of a release before 0.8.0. */
-    public static boolean isBefore080(String build) {
-        return BEFORE_080.matcher(build).matches();
     }
 
     public static boolean isSet(Member member) {

@@ -1,6 +1,5 @@
 package dev.praetor.interop.doctor;
 
-import static dev.praetor.interop.doctor.Doctor.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.interop.agent.ExternalProgram;
@@ -59,9 +58,9 @@ final class UpgradeRemediesTest extends RemedyScenarios {
             assertHasData(s2);
         }
 
-        logUntil(s2, "upgrade every server to 0.8.0 first");
-        Fix refused = s2.start().doctor().finds(Problem.VERSIONS_DIFFER, "Upgrade every server to 0.8.0 first");
-        String previous = Release.oldestAccepted(directory).executable();
+        logUntil(s2, "Upgrade to 0.9.0 first");
+        Fix refused = s2.start().doctor().finds(Problem.VERSIONS_DIFFER, "Upgrade to 0.9.0 first");
+        String previous = Release.previous(directory).executable();
         try (TestAgent _ = s2.launch(previous)) {
             assertHasData(s2);
             first.terminate();

@@ -18,8 +18,7 @@ public record Release(String name, String executable) {
     /** The latest release. Update it after each release. */
     private static final String PREVIOUS = "1c43a8e";
 
-    private static final String OLDEST_ACCEPTED = "107be3b";
-    private static final String NEWEST_REFUSED = "dc5ffad";
+    private static final String NEWEST_REFUSED = "107be3b";
 
     private static final Duration BUILD_TIMEOUT = Duration.ofMinutes(15);
 
@@ -41,11 +40,6 @@ public record Release(String name, String executable) {
     /** Like {@link #previous}, for the newest release whose servers the current one refuses. */
     public static Release newestRefused(Path workingDirectory) {
         return build(NEWEST_REFUSED, workingDirectory);
-    }
-
-    /** Like {@link #previous}, for the release that the refusal tells operators to install first. */
-    public static Release oldestAccepted(Path workingDirectory) {
-        return build(OLDEST_ACCEPTED, workingDirectory);
     }
 
     private static Release build(String commit, Path workingDirectory) {

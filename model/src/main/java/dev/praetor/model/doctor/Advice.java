@@ -4,6 +4,7 @@ import dev.praetor.base.JavaRuntime;
 import dev.praetor.base.text.ShellWord;
 import dev.praetor.model.agentless.Agentless;
 import dev.praetor.model.doctor.Situation.Fact;
+import dev.praetor.model.feature.OldestRelease;
 import dev.praetor.model.migration.ServerRegistrations;
 import dev.praetor.model.migration.TakeoverCheck;
 import java.util.List;
@@ -152,9 +153,7 @@ public record Advice(Situation situation) {
             case VERSIONS_DIFFER ->
                 subjects.isEmpty()
                         ? "Finish the upgrade one server at a time; check each with: praetor version"
-                        : "This release refuses servers before 0.8.0 (" + names + "). Upgrade every server to 0.8.0"
-                                + " first; see"
-                                + " docs/operate/upgrades/upgrade.md#upgrade-from-an-older-release";
+                        : "The agents " + names + " are too old. " + OldestRelease.REMEDY;
             case UPGRADE_UNFINISHED ->
                 write("Once you no longer need to downgrade the servers, run: praetor operator finish-upgrade");
             case GOSSIP_ISOLATED ->

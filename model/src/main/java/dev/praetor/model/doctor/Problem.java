@@ -69,7 +69,7 @@ public enum Problem {
     /** The servers. */
     SERVER_MISSING("quorum", "warn"),
     TOO_FEW_SERVERS("quorum", "warn"),
-    /** The servers that are refused because they are older than the previous release. */
+    /** The agents that are too old to work with this release. */
     VERSIONS_DIFFER("versions", "warn"),
     UPGRADE_UNFINISHED("upgrade", "warn"),
     STANDBY("migration", "warn"),

@@ -17,6 +17,7 @@ public record ClientLog() implements PoolListener {
         if (server == null) {
             return;
         }
+        OldServers.report(event);
         String action = switch (event.kind()) {
             case JOINED, UPDATED -> "adding";
             case LEFT, FAILED, REAPED -> "removing";

@@ -17,6 +17,7 @@ public record ServerLog(boolean wan) implements PoolListener {
 
     @Override
     public void member(MemberEvent event) {
+        OldServers.report(event);
         ServerMember server = ServerMember.of(event.member());
         if (server == null) {
             return;

@@ -1,5 +1,7 @@
 package dev.praetor.server.recovery;
 
+import dev.praetor.gossip.MemberStatus;
+import dev.praetor.server.members.OldServers;
 import dev.praetor.base.Build;
 import dev.praetor.base.Lists;
 import dev.praetor.base.metrics.GcPauses;
@@ -331,8 +333,7 @@ public final class RecoveryModule implements ServerModule {
                         BackupTable.list(context.consensus().snapshot()),
                         BackupRecipients.of(context.consensus().snapshot()),
                         servers::name,
-                        superseded,
-                        now)
+                        superseded, context.members().members().stream().filter(member -> member.status() == MemberStatus.ALIVE && OldServers.isTooOld(member)).map(member -> member.name()).toList(), now)
                 .findings());
         findings.addAll(StorageCheck.of(survey.statuses()));
         ForkCheck.of(survey.statuses(), servers::name).ifPresent(findings::add);

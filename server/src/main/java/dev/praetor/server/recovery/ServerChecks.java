@@ -1,12 +1,12 @@
 package dev.praetor.server.recovery;
 
-import dev.praetor.gossip.cluster.PraetorTag;
 import dev.praetor.model.backup.BackupReadiness;
 import dev.praetor.model.backup.BackupReport;
 import dev.praetor.model.backup.BackupStatus;
 import dev.praetor.model.doctor.DiskUsage;
 import dev.praetor.model.doctor.Observation;
 import dev.praetor.model.doctor.Problem;
+import dev.praetor.model.feature.OldestRelease;
 import dev.praetor.model.recovery.Election;
 import dev.praetor.model.recovery.LostServer;
 import dev.praetor.model.recovery.RaftPosition;
@@ -37,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  * @param survey includes this server
  * @param names resolves node IDs to names
  * @param superseded whether gossip reports a recovery that this server has not followed
+ * @param oldMembers the live members that are older than the {@link OldestRelease}
  */
 record ServerChecks(
         RaftPosition local,
@@ -45,6 +46,7 @@ record ServerChecks(
         BackupRecipients recipients,
         UnaryOperator<String> names,
         boolean superseded,
+        List<String> oldMembers,
         Instant now) {
     private static final long MAX_CLOCK_SKEW_MILLIS = 1000;
 
@@ -221,18 +223,27 @@ record ServerChecks(
         survey.statuses()
                 .forEach(status -> nodes.computeIfAbsent(status.version(), _ -> new TreeSet<>())
                         .add(status.node()));
+        List<String> tooOld = Stream.concat(
+                        survey.statuses().stream()
+                                .filter(status -> OldestRelease.excludes(status.version()))
+                                .map(ServerStatus::node),
+                        oldMembers.stream())
+                .distinct()
+                .sorted()
+                .toList();
+        if (!tooOld.isEmpty()) {
+            return Problem.VERSIONS_DIFFER.observed(
+                    "Some agents run a release before " + OldestRelease.VERSION + ", which does not work with this one",
+                    tooOld);
+        }
         if (nodes.size() <= 1) {
             return Observation.ok("versions", "All responding servers run " + String.join("", nodes.keySet()));
         }
         String list = nodes.entrySet().stream()
                 .map(version -> version.getKey() + " on " + String.join(", ", version.getValue()))
                 .collect(Collectors.joining("; "));
-        List<String> refused = survey.statuses().stream()
-                .filter(status -> PraetorTag.isBefore080(status.version()))
-                .map(ServerStatus::node)
-                .sorted()
-                .toList();
-        return Problem.VERSIONS_DIFFER.observed("The servers run different versions: " + list, refused);
+
+        return Problem.VERSIONS_DIFFER.observed("The servers run different versions: " + list);
     }
 
     /** A server read its clock at some time during the request, so only the skew beyond that time is certain. */

@@ -31,9 +31,10 @@ class OldServersTest {
     @CsvSource({
         "'', true",
         "0.1.0-SNAPSHOT+a75b792, true",
-        "0.7.0+dc5ffad, true",
-        "0.8.0+107be3b, false",
-        "0.9.0-dev+unknown, false",
+        "0.8.0+107be3b, true",
+        "0.8.10+1234567, true",
+        "0.9.0+1c43a8e, false",
+        "1.0.0+1234567, false",
         "0.10.0+1234567, false",
         "unknown+unknown, false"
     })
@@ -42,7 +43,7 @@ class OldServersTest {
 
         String reason = rule.rejection("2", RaftMessage.VOTE);
 
-        assertThat(reason.contains("upgrade every server to 0.8.0 first")).isEqualTo(refused);
+        assertThat(reason.contains("Upgrade to 0.9.0 first")).isEqualTo(refused);
         assertThat(reason.isEmpty()).isEqualTo(!refused);
         assertThat(new PraetorServersOnly(gossip.pools("s1"), "dc1").rejectionReason(server))
                 .isEqualTo(reason);
@@ -51,8 +52,8 @@ class OldServersTest {
     @Test
     void acceptsAnUnknownServerAndOneThatReturnsUpgraded() {
         assertThat(rule.rejection("2", RaftMessage.VOTE)).isEmpty();
-        start("0.7.0+dc5ffad");
         start("0.8.0+107be3b");
+        start("0.9.0+1c43a8e");
 
         assertThat(rule.rejection("2", RaftMessage.VOTE)).isEmpty();
     }

@@ -34,9 +34,18 @@ class ServerChecksTest {
 
     private final Surveys survey = new Surveys().add("a", POSITION);
     private final List<BackupReport> backups = new ArrayList<>();
+    private final List<String> oldMembers = new ArrayList<>();
 
     private List<Observation> observe(RaftPosition position, boolean superseded) {
-        return new ServerChecks(position, survey.build(), backups, BackupRecipients.NONE, name -> name, superseded, NOW)
+        return new ServerChecks(
+                        position,
+                        survey.build(),
+                        backups,
+                        BackupRecipients.NONE,
+                        name -> name,
+                        superseded,
+                        oldMembers,
+                        NOW)
                 .findings();
     }
 
@@ -194,8 +203,8 @@ class ServerChecksTest {
     /** Upgrading the next server instead would cost the old ones their quorum. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        0.7.0 (commit dc5ffad) | This release refuses servers before 0.8.0 (b). Upgrade every server to 0.8.0 first
-        0.8.0 (commit 107be3b) | Finish the upgrade one server at a time
+        0.8.0 (commit 107be3b) | The agents b are too old. Upgrade to 0.9.0 first
+        0.9.0 (commit 1c43a8e) | Finish the upgrade one server at a time
         """)
     void doesNotAdviseContinuingAnUpgradeThatSkipsARelease(String version, String fix) {
         report(version, 0, 0, 50);
@@ -205,6 +214,14 @@ class ServerChecksTest {
                 .filteredOn(finding -> finding.id().equals("versions"))
                 .singleElement()
                 .satisfies(finding -> assertThat(finding.fix()).startsWith(fix));
+    }
+
+    @Test
+    void warnsAboutAClientAgentThatIsTooOld() {
+        assertThat(level("versions")).isEqualTo("ok");
+        oldMembers.add("c1");
+
+        assertThat(level("versions")).isEqualTo("warn");
     }
 
     @Test

@@ -7,7 +7,6 @@ import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.ManualTimers;
 import dev.praetor.gossip.Member;
 import dev.praetor.gossip.MemberStatus;
-import dev.praetor.gossip.cluster.PraetorTag;
 import dev.praetor.model.catalog.IndexedCheckServiceNodes;
 import dev.praetor.model.heartbeat.AdvertisedServer;
 import dev.praetor.model.heartbeat.AgentDetails;
@@ -101,31 +100,12 @@ final class SimulatedServers implements CallClient {
 
     private final Map<ServerAddress, Long> connectedAt = new HashMap<>();
     private final Map<InetSocketAddress, Fault> faults = new HashMap<>();
-    private final Map<String, String> builds = new HashMap<>();
     private final LanServers lan = new LanServers(
-            "dc1", () -> IntStream.range(1, 4).mapToObj(this::runningMember).toList());
+            "dc1",
+            () -> IntStream.range(1, 4).mapToObj(SimulatedServers::member).toList());
 
     SimulatedServers() {
         lan.refresh();
-    }
-
-    /** Makes a server run a Praetor release instead of Consul. */
-    void install(ServerAddress server, String build) {
-        builds.put(server.nodeName(), build);
-        lan.refresh();
-    }
-
-    private Member runningMember(int number) {
-        Member plain = member(number);
-        String build = builds.get(plain.name());
-        return build == null
-                ? plain
-                : new Member(
-                        plain.name(),
-                        plain.address(),
-                        PraetorTag.addTo(plain.tags(), build),
-                        plain.status(),
-                        plain.versions());
     }
 
     static Member member(int number) {

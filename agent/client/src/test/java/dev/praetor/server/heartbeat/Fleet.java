@@ -107,7 +107,7 @@ final class Fleet implements AutoCloseable {
 
     static AgentDetails details(String name, int id) {
         return new AgentDetails(
-                name, new UUID(1, id).toString(), "10.0.0." + id % 250, "1.21.4:x", "0.5.0+x", "", Duration.ZERO);
+                name, new UUID(1, id).toString(), "10.0.0." + id % 250, "1.21.4:x", "0.9.0+x", "", Duration.ZERO);
     }
 
     /** Starts an agent that knows all servers. */
@@ -282,11 +282,7 @@ final class Fleet implements AutoCloseable {
         private static byte[] withoutSecret(byte[] body) {
             HeartbeatRequest request = MsgpackReader.decode(body, HeartbeatRequestCodec.INSTANCE);
             return MsgpackWriter.encode(
-                    HeartbeatRequestBuilder.from(request)
-                            .processSecret("")
-                            
-                            .build(),
-                    HeartbeatRequestCodec.INSTANCE);
+                    HeartbeatRequestBuilder.from(request).processSecret("").build(), HeartbeatRequestCodec.INSTANCE);
         }
 
         private int backend() {

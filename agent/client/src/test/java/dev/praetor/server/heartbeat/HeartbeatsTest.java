@@ -155,12 +155,12 @@ class HeartbeatsTest {
         second.close();
         AgentDetails old = Fleet.details("web", 1);
         fleet.join(
-                new AgentDetails("web", old.id(), old.address(), old.build(), "0.6.0+y", "", Duration.ZERO),
+                new AgentDetails("web", old.id(), old.address(), old.build(), "0.10.0+y", "", Duration.ZERO),
                 "",
                 Fleet.SERVERS);
         fleet.advance(40);
         assertThat(members().membersNamed("web").getFirst().tag("praetor_build"))
-                .isEqualTo("0.6.0+y");
+                .isEqualTo("0.10.0+y");
         assertThat(fleet.everCritical).isEmpty();
     }
 
@@ -276,8 +276,8 @@ class HeartbeatsTest {
         for (int turn = 0; turn < 8; turn++) {
             Agent brief = fleet.join(Fleet.details("n" + turn % 4, 2 + turn % 4), "", Fleet.SERVERS);
             fleet.advance(1);
- brief.close();
- fleet.advance(turn == 4 ? 3 : 5);
+            brief.close();
+            fleet.advance(turn == 4 ? 3 : 5);
             if (turn == 4) {
                 assertThat(fleet.health("victim")).isEqualTo("passing");
                 victim.close();
