@@ -93,12 +93,7 @@ final class ConsulMembership {
             }
         }
         checkSettingsAndCatalog(servers, token, settingsChecked);
-        // Standbys that began with 0.8.0 lack the rules for the indexes of keys, on which Consul's clients rely.
-        try {
-            Replies.await(context.versionGate().raise());
-        } catch (IOException failure) {
-            throw new IOException(failure.getMessage() + "; try again", failure);
-        }
+
         return servers.stream()
                 .map(server -> new ConsulServerLog(server.id(), server.name(), server.raftAddress(), 0, 0))
                 .toList();

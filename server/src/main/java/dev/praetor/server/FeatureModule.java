@@ -1,7 +1,6 @@
 package dev.praetor.server;
 
 import dev.praetor.base.reply.Reply;
-import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.feature.FeatureUsage;
 import dev.praetor.protocol.FeatureMethods;
 import dev.praetor.server.endpoint.Responses;
@@ -11,7 +10,6 @@ import dev.praetor.server.module.ModuleRegistry;
 import dev.praetor.server.module.ServerContext;
 import dev.praetor.server.module.ServerModule;
 import dev.praetor.state.feature.UsedFeatures;
-import java.util.List;
 
 /** Reports and raises the cluster version. */
 record FeatureModule() implements ServerModule {
@@ -19,18 +17,16 @@ record FeatureModule() implements ServerModule {
     @Override
     public void register(ModuleRegistry registry, ServerContext context) {
         VersionGate gate = context.versionGate();
-        registry.method(FeatureMethods.LIST, (_, _) -> Reply.of(Responses.unshared(available(gate.version()))));
+        registry.method(
+                FeatureMethods.LIST,
+                (_, _) -> Reply.of(Responses.unshared(
+                        gate.version().names().stream().sorted().toList())));
         registry.method(
                 FeatureMethods.USED,
                 (_, _) -> Reply.of(Responses.unshared(FeatureUsage.of(UsedFeatures.names(gate.snapshot())))));
         registry.method(FeatureMethods.SUPPORTED, (_, _) -> Reply.of(Responses.unshared(gate.supported())));
         registry.method(FeatureMethods.FINISH_UPGRADE, (_, _) -> gate.raise().map(Responses::unshared));
         registry.raftTask("cluster_version", _ -> new Completion(gate));
-    }
-
-    private static List<String> available(ClusterVersion version) {
-        ClusterVersion supported = version.includes(ClusterVersion.SHARED) ? version : ClusterVersion.SHARED;
-        return supported.names().stream().sorted().toList();
     }
 
     /** Stores the version at the election, instead of with the first command. That command repeats a failed attempt. */

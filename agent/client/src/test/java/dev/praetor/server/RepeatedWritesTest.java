@@ -7,8 +7,6 @@ import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.build.SeedSource;
 import dev.praetor.model.catalog.RegisterRequestBuilder;
-import dev.praetor.model.feature.ClusterVersion;
-import dev.praetor.model.feature.FinishUpgradeRequest;
 import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.kv.DirEntryBuilder;
 import dev.praetor.model.kv.KVSRequest;
@@ -28,7 +26,6 @@ import dev.praetor.model.txn.TxnResponse;
 import dev.praetor.protocol.AllMethods;
 import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.CatalogMethods;
-import dev.praetor.protocol.FeatureMethods;
 import dev.praetor.protocol.KvMethods;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.Router;
@@ -80,7 +77,7 @@ class RepeatedWritesTest {
         FROZEN_LEADER
     }
 
-    private final TestCluster cluster = new TestCluster(3, ClusterVersion.V1.names());
+    private final TestCluster cluster = new TestCluster(3);
     private final List<TestServer> servers = List.of(cluster.start(0), cluster.start(1), cluster.start(2));
     private final LeaderHold hold = LeaderHold.ofClient(HOLD, cluster.timers, Runnable::run, new Random(1));
     private final Deque<Fault> faults = new ArrayDeque<>();
@@ -158,10 +155,6 @@ class RepeatedWritesTest {
                 .orElseThrow();
     }
 
-    private boolean finishUpgrade() {
-        return leader().call(FeatureMethods.FINISH_UPGRADE, new FinishUpgradeRequest("", TestServer.NO_TOKEN));
-    }
-
     private <Q, R> TestServer.Call<R> send(Router router, Method<Q, R> method, Q request, Fault... injected) {
         Collections.addAll(faults, injected);
         TestServer.Call<R> call = new TestServer.Call<>(router.call(method, request, Caller.SELF));
@@ -189,7 +182,6 @@ class RepeatedWritesTest {
 
     /** Returns the acknowledged increments. */
     private int count(long seed) {
-        finishUpgrade();
         Random random = new Random(seed);
         int acknowledged = 0;
         for (int round = 0; round < 40; round++) {
@@ -234,7 +226,6 @@ class RepeatedWritesTest {
 
     @Test
     void serversRepeatTheirOwnWrites() {
-        finishUpgrade();
         for (boolean onLeader : List.of(true, false)) {
             int old = servers.indexOf(leader());
             TestServer entry = servers.get(onLeader ? old : (old + 1) % servers.size());
@@ -250,7 +241,6 @@ class RepeatedWritesTest {
     /** The transaction's result is far too large for a receipt, and a second application would fail its condition. */
     @Test
     void largeSyncSurvivesEveryFault() {
-        finishUpgrade();
         for (Fault fault : Fault.values()) {
             List<SyncEntry> set = IntStream.range(0, 2_000)
                     .mapToObj(number -> new SyncEntry(Bytes.of("shop/" + number), Bytes.of(fault.name()), 0))
@@ -276,7 +266,6 @@ class RepeatedWritesTest {
     /** The follower gives the write back when it sees the new leader. */
     @Test
     void writeLeavesAFrozenLeader() {
-        finishUpgrade();
         cluster.freeze(0);
         cluster.timers.schedule(Duration.ofMillis(100), () -> cluster.consensus.isolate(List.of(TestCluster.id(0))));
         assertThat(send(client, KvMethods.APPLY, write("cas", "k", "v", 0)).value())
@@ -288,29 +277,7 @@ class RepeatedWritesTest {
     }
 
     @Test
-    void writesAreNotRepeatedBeforeTheUpgradeIsFinished() {
-        assertThat(send(client, KvMethods.APPLY, write("cas", "k", "v", 0), Fault.LOST_RESPONSE)
-                        .error())
-                .isEqualTo(UNKNOWN);
-        assertThat(methods).containsExactly("Status.Ping", "KVS.Apply");
-        assertThat(leader().node
-                        .consensus()
-                        .snapshot()
-                        .table(Receipts.RECEIPTS)
-                        .rows()
-                        .size())
-                .isZero();
-
-        assertThat(List.of(finishUpgrade(), finishUpgrade())).containsExactly(true, false);
-        cluster.timers.advance(Duration.ofSeconds(2));
-        assertThat(send(client, KvMethods.APPLY, write("cas", "other", "v", 0), Fault.LOST_RESPONSE)
-                        .value())
-                .isTrue();
-    }
-
-    @Test
     void duplicateAddsNoEntryAndWakesNoWatcher() {
-        finishUpgrade();
         List<TestServer.Call<?>> watches = new ArrayList<>();
         List<Long> indexes = new ArrayList<>();
         beforeRepeat = () -> {
@@ -325,7 +292,6 @@ class RepeatedWritesTest {
 
     @Test
     void repeatGetsTheSameSession() {
-        finishUpgrade();
         send(
                         client,
                         CatalogMethods.REGISTER,
@@ -373,7 +339,6 @@ class RepeatedWritesTest {
 
     @Test
     void repeatGetsTheOriginalRejection() {
-        finishUpgrade();
         String plain = send(client, KvMethods.APPLY, write("lock", "k", "", 0)).error();
         current = 0;
         assertThat(send(client, KvMethods.APPLY, write("lock", "k", "", 0), Fault.LOST_RESPONSE)
@@ -391,7 +356,6 @@ class RepeatedWritesTest {
 
     @Test
     void transactionGetsItsOriginalResultsUnlessTheyWereTooLarge() {
-        finishUpgrade();
         beforeRepeat = () -> leader().put("k", "newer");
         TxnResponse response = send(client, TxnMethods.APPLY, transaction("cas", "get"), Fault.LOST_RESPONSE)
                 .value();
@@ -412,7 +376,6 @@ class RepeatedWritesTest {
     /** The frozen server may still forward the original, so a repeat must not report that nothing happened. */
     @Test
     void repeatWithoutAReceiptKeepsTheOutcomeUnknown() {
-        finishUpgrade();
         assertThat(send(client, TxnMethods.APPLY, transaction("no-such-verb"), Fault.FROZEN_SERVER)
                         .error())
                 .isEqualTo(UNKNOWN);
@@ -425,7 +388,6 @@ class RepeatedWritesTest {
 
     @Test
     void anotherCallersTransactionsDoNotPreventARepeat() {
-        finishUpgrade();
         String[] verbs = Collections.nCopies(17, "get").toArray(String[]::new);
         verbs[0] = "set";
         beforeRepeat = () -> IntStream.range(0, 140).forEach(_ -> leader().call(TxnMethods.APPLY, transaction(verbs)));
@@ -445,7 +407,6 @@ class RepeatedWritesTest {
 
     @Test
     void expiredFirstAttemptGetsANewTicket() {
-        finishUpgrade();
         onTheWay = ticket -> {
             onTheWay = later -> later;
             return new Ticket(ticket.high(), ticket.low(), -1, false);
@@ -458,7 +419,6 @@ class RepeatedWritesTest {
 
     @Test
     void writeWithoutAUsableBaseIsSentWithoutATicketButARepeatIsNot() {
-        finishUpgrade();
         onTheWay = ticket -> new Ticket(ticket.high(), ticket.low(), -1, ticket.repeat());
         assertThat(send(client, KvMethods.APPLY, write("cas", "k", "v", 0)).value())
                 .isTrue();
@@ -473,7 +433,6 @@ class RepeatedWritesTest {
 
     @Test
     void anotherTokenCannotUseATicket() {
-        finishUpgrade();
         Caller caller = Caller.SELF.with(
                 new Ticket(1, 2, leader().node.consensus().snapshot().index(), false));
         List<Boolean> results = new ArrayList<>();

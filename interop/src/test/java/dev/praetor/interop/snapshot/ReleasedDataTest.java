@@ -157,9 +157,10 @@ final class ReleasedDataTest {
                             .status())
                     .isEqualTo(200);
             Object restored = withoutExpiredKeys(read(server, "/v1/kv/?recurse"));
-            // Only these clusters have the feature with which a restore gives every key a new index.
-            assertThat(restored)
-                    .isEqualTo(List.of("eighth", "ninth").contains(release) ? renumbered(keys, server) : keys);
+            assertThat(restored).isEqualTo(renumbered(keys, server));
+            assertThat(server.get("/v1/praetor/features?used").body())
+                    .contains(ClusterVersion.SHARED.names().stream().map(name -> '"' + name + '"').toList())
+                    .contains("\"ClusterVersion\":4");
         }
     }
 
@@ -180,96 +181,32 @@ final class ReleasedDataTest {
                         .toList();
     }
 
+    /** The cluster of the first release has no feature at all. */
     @Test
-    void canariesWaitUntilTheUpgradeIsFinished() throws IOException {
-        unpack("sixth");
+    void leaderRaisesVersion1ToThatOfThePreviousRelease() throws IOException {
+        unpack("first");
         try (TestAgent server = TestAgent.start(directory, flags("server", responses()))) {
-            server.put("/v1/agent/service/register", "{\"Name\": \"edge\", \"Check\": {\"TTL\": \"90s\"}}");
-            String read = "/v1/kv/edge/?recurse&service-id=edge";
-            String reports = "/v1/praetor/config-reports";
+            server.put("/v1/agent/service/register", "{\"Name\": \"edge\"}");
             String report = """
-                {"ServiceID": "edge", "Prefix": "edge/", "Index": 1, "Status": "rejected", "Candidate": "none"}
+                {"ServiceID": "edge", "Prefix": "edge/", "Index": 1, "Status": "applied", "Candidate": "none"}
                 """;
-            assertThat(server.get(read).headers().firstValue("X-Praetor-Candidate"))
-                    .isEmpty();
-            assertThat(server.put(reports, report).body()).isEqualTo("true");
-            assertThat(server.get(reports).body()).doesNotContain("Candidate", "RejectedSince", "1m30s");
-            assertThat(server.get("/v1/praetor/candidates").body()).contains("operator finish-upgrade");
-            assertThat(server.log()).doesNotContain("candidates");
-            assertThat(usedFeatures(server))
-                    .contains("Cluster version: 2", "0.3.0    mesh", "chain-rules")
-                    .doesNotContain("canaries");
+            assertThat(server.put("/v1/praetor/config-reports", report).body()).isEqualTo("true");
+            String reports = server.get("/v1/praetor/config-reports?prefix=edge/").body();
+            String offer = "{\"Set\": [{\"Key\": \"edge/new\"}], \"Canaries\": [{%s, \"ServiceID\": \"edge\"}]}"
+                    .formatted(reports.replaceAll("(?s).*(\"Node\":[^,]*).*", "$1"));
+            String candidate = "/v1/praetor/candidates?id=00000000-0000-4000-8000-000000000001&prefix=edge/";
+            assertThat(server.put(candidate, offer).body()).contains("active");
+            assertThat(server.get("/v1/praetor/history?kind=trial").body()).contains("edge/new");
+            assertThat(usedFeatures(server)).contains("Cluster version: 4", "of these features: 0.9.0");
 
-            assertThat(server.put("/v1/praetor/finish-upgrade", "").body()).isEqualTo("true");
-            assertThat(server.get(read).headers().firstValue("X-Praetor-Candidate"))
-                    .contains("none");
-            server.put(reports, report);
-            assertThat(server.get(reports).body()).contains("Candidate", "RejectedSince", "1m30s");
-            assertThat(usedFeatures(server))
-                    .contains("Cluster version: 5", "0.7.0    canaries", "of these features: 0.10.0");
-        }
-    }
-
-    /** Release 0.8.0 stored the names of version 4 at its first election, but only some of those of version 1. */
-    @ParameterizedTest
-    @ValueSource(strings = {"eighth", "ninth"})
-    void clusterKeepsVersion4UntilTheUpgradeIsFinished(String release) throws IOException {
-        unpack(release);
-        try (TestAgent server = TestAgent.start(directory, flags("server", responses()))) {
-            assertThat(usedFeatures(server)).contains("Cluster version: 4").contains(ClusterVersion.V4.names());
             assertThat(server.put("/v1/praetor/finish-upgrade", "").body()).isEqualTo("true");
             assertThat(server.put("/v1/praetor/finish-upgrade", "").body()).isEqualTo("false");
+            assertThat(usedFeatures(server)).contains("Cluster version: 5", "of these features: 0.10.0");
         }
     }
 
     private String usedFeatures(TestAgent server) {
         return ExternalProgram.run(directory, server.environment(), Executable.path(), "operator", "feature", "used");
-    }
-
-    /** Release 0.7.0 cannot read a journal with trials. */
-    @Test
-    void historyOmitsTrialsThatStartBeforeTheUpgradeIsFinished() throws IOException {
-        unpack("seventh");
-        try (TestAgent server = TestAgent.start(directory, flags("server", responses()))) {
-            server.put("/v1/agent/service/register", "{\"Name\": \"edge\"}");
-            server.put("/v1/praetor/config-reports", """
-                {"ServiceID": "edge", "Prefix": "edge/", "Index": 1, "Status": "applied", "Candidate": "none"}
-                """);
-            String reports =
-                    server.get("/v1/praetor/config-reports?prefix=edge/").body();
-            String offer = "{\"Set\": [{\"Key\": \"edge/new\"}], \"Canaries\": [{%s, \"ServiceID\": \"edge\"}]}"
-                    .formatted(reports.replaceAll("(?s).*(\"Node\":[^,]*).*", "$1"));
-            String candidate = "/v1/praetor/candidates?id=00000000-0000-4000-8000-00000000000";
-            String trials = "/v1/praetor/history?kind=trial";
-            assertThat(server.put(candidate + "1&prefix=edge/", offer).body()).contains("active");
-            assertThat(usedFeatures(server)).contains("Cluster version: 3").doesNotContain("trial-history");
-
-            assertThat(server.put("/v1/praetor/finish-upgrade", "").body()).isEqualTo("true");
-            server.delete(candidate + "1");
-            assertThat(server.get(trials).body()).isEqualTo("[]");
-            server.put(candidate + "2&prefix=edge/", offer);
-            assertThat(server.get(trials).body()).contains("edge/new");
-        }
-    }
-
-    /** Applications report by default, which must neither end the chance to downgrade nor fill the log. */
-    @Test
-    void configReportsWaitUntilTheUpgradeIsFinished() throws IOException {
-        unpack("first");
-        try (TestAgent server = TestAgent.start(directory, flags("server", responses()))) {
-            server.put("/v1/agent/service/register", "{\"Name\": \"shop\"}");
-            String path = "/v1/praetor/config-reports";
-            String report = "{\"ServiceID\": \"shop\", \"Index\": 1, \"Status\": \"applied\"}";
-            for (HttpResponse<String> response : List.of(server.put(path, report), server.get(path))) {
-                assertThat(response.statusCode()).isEqualTo(501);
-                assertThat(response.body()).contains("operator finish-upgrade");
-            }
-            assertThat(server.log()).doesNotContain("config-reports");
-
-            assertThat(server.put("/v1/praetor/finish-upgrade", "").statusCode())
-                    .isEqualTo(200);
-            assertThat(server.put(path, report).body()).isEqualTo("true");
-        }
     }
 
     @ParameterizedTest

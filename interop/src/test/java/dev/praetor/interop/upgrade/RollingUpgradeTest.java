@@ -80,7 +80,7 @@ final class RollingUpgradeTest {
                 servers.stream().filter(server -> server != last).toList();
         Server first = followers.get(0);
         Server second = followers.get(1);
-        Object previousFeatures = previousFeatures(last.agent());
+        Object previousFeatures = json(last.agent().get(FEATURES));
 
         step("a new follower installs a snapshot from an old leader");
         transferLeadership(last);
@@ -97,9 +97,9 @@ final class RollingUpgradeTest {
 
         step("writes whose outcome depends on the stored features, under an old leader after a new one");
         transferLeadership(last);
-        writeWithVersion1("old-leader");
+        writeWithReplayRules("old-leader");
         transferLeadership(first);
-        writeWithVersion1("new-leader");
+        writeWithReplayRules("new-leader");
         // Only equal builds are compared, so the old server's result has to survive its upgrade in a snapshot.
         awaitSnapshot(second);
 
@@ -119,7 +119,7 @@ final class RollingUpgradeTest {
             restart(server, previous);
         }
         assertNothingIsLost();
-        writeWithVersion1("downgraded");
+        writeWithReplayRules("downgraded");
         compareReplicas(first, servers);
 
         step("upgrading all servers again");
@@ -151,8 +151,8 @@ final class RollingUpgradeTest {
         servers.forEach(server -> ReplicaComparison.requireNoRepair(directory.resolve(server.toString())));
     }
 
-    /** Uses the rules that depend on the stored features of version 1. */
-    private void writeWithVersion1(String name) {
+    /** Uses the rules that depend on the stored features. */
+    private void writeWithReplayRules(String name) {
         String session =
                 put("/v1/session/create", "{\"NodeChecks\": []}").replaceAll("(?s).*\"([0-9a-f-]{36})\".*", "$1");
         put("/v1/kv/rules/" + name + "?acquire=" + session.toUpperCase(Locale.ROOT), "");
@@ -289,12 +289,6 @@ final class RollingUpgradeTest {
         for (Server server : servers) {
             step(server + " has all " + workload.assertNothingIsLost(server) + " acknowledged writes");
         }
-    }
-
-    /** Releases without the endpoint support no features. */
-    private static @Nullable Object previousFeatures(TestAgent server) {
-        HttpResponse<String> response = server.get(FEATURES);
-        return response.statusCode() == 404 ? List.of() : json(response);
     }
 
     private static void assertFeatures(@Nullable Object expected, TestAgent... agents) {

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param entries the keys that it sets, in order. It deletes its other keys
  * @param deadline in milliseconds since 1970
- * @param recorded true if history records its start and end; otherwise null, which keeps the encoding of 0.7.0
+ * @param recorded true if history records its start and end; otherwise null
  */
 @GoStruct("StoredCandidate")
 public record StoredCandidate(

@@ -13,79 +13,52 @@ import java.util.stream.Stream;
  * the released names, so they never change. A new version needs only one, such as {@code version-5}.
  */
 public enum ClusterVersion {
+    /** The tables that every Raft snapshot has, and their commands. No cluster has this version. */
+    BASELINE(0, "", ""),
 
-    /** The tables and commands of 0.2.0. No cluster has this version. */
-    BASELINE,
-
-    /** Everything that 0.8.0 offered without {@code operator finish-upgrade}. Every cluster has at least this version. */
-    V1(
-            since(
-                    "0.3.0",
-                    "backup",
-                    "history",
-                    "join",
-                    "mesh",
-                    "oidc",
-                    "peering",
-                    "ports",
-                    "token-names",
-                    "ttl",
-                    "zones"),
-            since("0.4.0", "agentless", "backup-schedule", "ca-rotation", "migration"),
-            since("0.5.0", "heartbeats", "migration-log", "proxy-options", "service-list", "settings"),
-            since("0.6.0", "config-reports", "id-case", "migration-check", "restarts", "settings-adopt"),
-            since("0.8.0", "backup-encryption", "chain-rules", "remote-maintenance")),
-
-    /** Receipts, which make everyday writes safe to repeat, and config reports. */
-    V2(since("0.6.0", "receipts")),
-
-    /** Canaries, and a separate limit for the results in receipts. */
-    V3(since("0.7.0", "canaries", "receipt-results")),
-
-    /** New indexes for restored keys, and trials in history. */
-    V4(since("0.8.0", "key-indexes", "trial-history")),
+    /** Everything else that the previous release supports. The names are stored in this order. */
+    V4(4, "0.9.0", """
+        backup history join mesh oidc peering ports token-names ttl zones agentless backup-schedule ca-rotation
+        migration heartbeats migration-log proxy-options service-list settings config-reports id-case migration-check
+        restarts settings-adopt backup-encryption chain-rules remote-maintenance receipts canaries receipt-results
+        key-indexes trial-history\
+        """),
 
     /** A recovery from lost quorum keeps indexes within 32 bits, tokens have identities, and the history of any object can be erased. */
-    V5(since("0.10.0", "version-5"));
+    V5(5, "0.10.0", "version-5");
 
     /** The version of a new cluster, and of one whose upgrade is finished. */
     public static final ClusterVersion NEWEST = values()[values().length - 1];
 
-    /** The newest version of the previous release, which every server therefore supports. */
+    /** The newest version of the {@link OldestRelease}. Every server supports it, so every leader stores it. */
     public static final ClusterVersion SHARED = V4;
+
+    private final int number;
 
     @SuppressWarnings("ImmutableEnumChecker") // The list is unmodifiable.
     private final List<UsedFeature> added;
 
-    ClusterVersion(UsedFeature[]... added) {
-        this.added = Arrays.stream(added).flatMap(Arrays::stream).toList();
+    /** @param since the oldest supported release that has the version */
+    ClusterVersion(int number, String since, String names) {
+        this.number = number;
+        this.added = Arrays.stream(names.split("\\s+", -1))
+                .filter(name -> !name.isEmpty())
+                .map(name -> new UsedFeature(name, since))
+                .toList();
     }
 
-    private static UsedFeature[] since(String release, String... names) {
-        return Arrays.stream(names).map(name -> new UsedFeature(name, release)).toArray(UsedFeature[]::new);
-    }
-
-    /**
-     * Returns the version of a cluster that has stored these names. Those of {@link #V1} may be missing, because 0.8.0
-     * stores each with its first use.
-     */
+    /** Returns the version of a cluster that has stored these names. It is never below {@link #SHARED}. */
     public static ClusterVersion of(Collection<String> names) {
-        ClusterVersion reached = V1;
-        for (ClusterVersion next : values()) {
-            if (!V1.includes(next)) {
-                if (!next.added.stream().map(UsedFeature::name).allMatch(names::contains)) {
-                    break;
-                }
-                reached = next;
-            }
-        }
-        return reached;
+        return Arrays.stream(values())
+                .takeWhile(next -> SHARED.includes(next)
+                        || next.added.stream().map(UsedFeature::name).allMatch(names::contains))
+                .toList()
+                .getLast();
     }
 
     /** Returns the number that operators see. */
-    @SuppressWarnings("EnumOrdinal") // Versions are only ever appended.
     public int number() {
-        return ordinal();
+        return number;
     }
 
     public boolean includes(ClusterVersion other) {

@@ -3,14 +3,12 @@ package dev.praetor.server.dispatch;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.error.ErrorMessages;
-import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.request.Ticket;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.ApplyError;
-import dev.praetor.state.feature.UsedFeatures;
 import dev.praetor.state.receipt.Receipt;
 import dev.praetor.state.receipt.ReceiptResults;
 import dev.praetor.state.receipt.Receipts;
@@ -27,23 +25,14 @@ import java.util.function.Supplier;
 public final class Deduplication {
 
     private final Supplier<StateSnapshot> state;
-    private volatile boolean enabled;
 
     public Deduplication(Supplier<StateSnapshot> state) {
         this.state = state;
     }
 
-    /** Returns the base for a new ticket, or 0 if the cluster keeps no receipts. */
+    /** Returns the base for a new ticket. */
     public long base() {
-        StateSnapshot current = state.get();
-        return isEnabled(current) ? current.index() : 0;
-    }
-
-    private boolean isEnabled(StateSnapshot current) {
-        if (!enabled && UsedFeatures.version(current).includes(ClusterVersion.V2)) {
-            enabled = true;
-        }
-        return enabled;
+        return state.get().index();
     }
 
     /**
@@ -55,8 +44,7 @@ public final class Deduplication {
             Services.Registered<Q, R> target, Q request, Permissions permissions, Ticket sent, String token) {
         TicketedWrite<Q, R> write = target.ticketed();
         StateSnapshot before = state.get();
-        // Below version 2, a server might ignore the ticket in the log.
-        if (write == null || !isEnabled(before)) {
+        if (write == null) {
             return Reply.failed(expired());
         }
         Ticket ticket = bind(sent, target.method().name(), token);

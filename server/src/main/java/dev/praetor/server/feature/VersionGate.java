@@ -48,7 +48,7 @@ public final class VersionGate extends ForwardingConsensus {
     private final SerialOperations exclusive;
 
     /** The highest version seen in the state. It spares most callers another look. */
-    private volatile ClusterVersion seen = ClusterVersion.V1;
+    private volatile ClusterVersion seen = ClusterVersion.SHARED;
 
     /** Whether the state has all names of its version. Until then, commands wait. */
     private volatile boolean complete;
@@ -76,7 +76,7 @@ public final class VersionGate extends ForwardingConsensus {
         this.exclusive = new SerialOperations(executor);
     }
 
-    /** Returns the cluster's version. On the leader of a new cluster, that is the one that it is about to store. */
+    /** Returns the cluster's version. On a new leader, that is the one that it is about to store. */
     public ClusterVersion version() {
         StateSnapshot state = raft.snapshot();
         ClusterVersion stored = UsedFeatures.version(state);
@@ -95,17 +95,6 @@ public final class VersionGate extends ForwardingConsensus {
     /** Returns whether the cluster has at least this version. */
     public boolean has(ClusterVersion needed) {
         return seen.includes(needed) || version().includes(needed);
-    }
-
-    /**
-     * Rejects a request unless the cluster has a version.
-     *
-     * @param feature names the request's feature in the error
-     */
-    public void require(ClusterVersion needed, String feature) {
-        if (!has(needed)) {
-            throw new RpcException(ErrorCode.FEATURE_UNAVAILABLE, FeatureErrors.unfinished(feature, needed, version()));
-        }
     }
 
     @Override

@@ -1,12 +1,11 @@
 package dev.praetor.server.recovery;
 
-import dev.praetor.gossip.MemberStatus;
-import dev.praetor.server.members.OldServers;
 import dev.praetor.base.Build;
 import dev.praetor.base.Lists;
 import dev.praetor.base.metrics.GcPauses;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.QuorumRecovery;
+import dev.praetor.gossip.MemberStatus;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.doctor.Advice;
@@ -34,6 +33,7 @@ import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.join.ClusterCaReport;
 import dev.praetor.server.join.MissingServers;
 import dev.praetor.server.journal.JournalService;
+import dev.praetor.server.members.OldServers;
 import dev.praetor.server.module.ModuleRegistry;
 import dev.praetor.server.module.ServerContext;
 import dev.praetor.server.module.ServerModule;
@@ -311,7 +311,7 @@ public final class RecoveryModule implements ServerModule {
         return all.map(_ -> SettingsCheck.of(reports, skipped));
     }
 
-    /** Receipts are of use only to a cluster that serves requests and outlives a server. */
+    /** Only a cluster that serves requests and outlives a server gets the reminder. */
     private boolean isUpgradeUnfinished(ServerContext context) {
         return directory != null
                 && !migrating
@@ -333,7 +333,12 @@ public final class RecoveryModule implements ServerModule {
                         BackupTable.list(context.consensus().snapshot()),
                         BackupRecipients.of(context.consensus().snapshot()),
                         servers::name,
-                        superseded, context.members().members().stream().filter(member -> member.status() == MemberStatus.ALIVE && OldServers.isTooOld(member)).map(member -> member.name()).toList(), now)
+                        superseded,
+                        context.members().members().stream()
+                                .filter(member -> member.status() == MemberStatus.ALIVE && OldServers.isTooOld(member))
+                                .map(member -> member.name())
+                                .toList(),
+                        now)
                 .findings());
         findings.addAll(StorageCheck.of(survey.statuses()));
         ForkCheck.of(survey.statuses(), servers::name).ifPresent(findings::add);
@@ -363,13 +368,7 @@ public final class RecoveryModule implements ServerModule {
     }
 
     private static String missingUntilFinished(ClusterVersion version) {
-        String effect = switch (version) {
-            case V1 -> "A write fails if its server does";
-            case V2 -> "\"kv sync -canary\" fails";
-            case V3 -> "Some KV watchers would miss a restore";
-            default -> "The newest features are off";
-        };
-        return effect + ", because the cluster has version " + version.number() + " instead of "
+        return "The newest features are off, because the cluster has version " + version.number() + " instead of "
                 + ClusterVersion.NEWEST.number();
     }
 }

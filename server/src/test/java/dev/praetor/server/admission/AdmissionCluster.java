@@ -5,7 +5,6 @@ import dev.praetor.model.acl.ACLPolicy;
 import dev.praetor.model.acl.ACLPolicyBuilder;
 import dev.praetor.model.acl.ACLPolicySetRequest;
 import dev.praetor.model.acl.ACLToken;
-import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.kv.DirEntryBuilder;
 import dev.praetor.model.kv.KVSRequest;
@@ -35,11 +34,7 @@ final class AdmissionCluster implements AutoCloseable {
     final TestServer leader;
 
     AdmissionCluster() {
-        this(ClusterVersion.NEWEST);
-    }
-
-    AdmissionCluster(ClusterVersion version) {
-        servers = new TestCluster(3, version.names());
+        servers = new TestCluster(3);
         servers.acl = new AclSettings(
                 true, false, "extend-cache", false, ROOT, UnaryOperator.identity(), Duration.ofMinutes(1));
         leader = servers.start(0);

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.praetor.gossip.cluster.CapacityTag;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.Suspicions;
-import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.server.FakeGossip;
 import dev.praetor.state.catalog.CatalogReads;
 import java.time.Duration;
@@ -19,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /** The checks that the servers derive must fit into a full store. */
 class FullStoreHealthTest {
 
-    private final AdmissionCluster cluster = new AdmissionCluster(ClusterVersion.V5);
+    private final AdmissionCluster cluster = new AdmissionCluster();
 
     @BeforeEach
     void fill() {

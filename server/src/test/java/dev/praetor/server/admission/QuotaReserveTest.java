@@ -4,9 +4,9 @@ import static dev.praetor.server.admission.AdmissionCluster.ROOT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.state.receipt.Receipts;
 import dev.praetor.base.Bytes;
 import dev.praetor.gossip.cluster.CapacityTag;
-import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.txn.TxnResponse;
 import dev.praetor.protocol.KvMethods;
 import dev.praetor.protocol.SessionMethods;
@@ -34,8 +34,7 @@ class QuotaReserveTest {
     private static final String ADVERTISEMENTS = "vault/core/leader/";
     private static final String ADVERTISEMENT = "a".repeat(1_800);
 
-    /** This version keeps no receipts, which take memory outside the quota. */
-    private final AdmissionCluster cluster = new AdmissionCluster(ClusterVersion.V1);
+    private final AdmissionCluster cluster = new AdmissionCluster();
 
     private int names;
     private String vaultSession = "";
@@ -68,7 +67,7 @@ class QuotaReserveTest {
                 assertThat(call.error()).contains(FULL);
                 return accepted;
             }
-            assertThat(cluster.state().heapBytes()).isLessThanOrEqualTo(QUOTA + QUOTA * 5 / 32);
+            assertThat(Receipts.bytesWithout(cluster.state())).isLessThanOrEqualTo(QUOTA + QUOTA * 5 / 32);
         }
     }
 
@@ -144,7 +143,7 @@ class QuotaReserveTest {
         for (int size : new int[] {3_000, 0}) {
             repeatUntilFull(name -> fenced(LOCK, vaultSession, "set", "vault/sys/" + name, "x".repeat(size)));
         }
-        assertThat(cluster.state().heapBytes()).isBetween(QUOTA + QUOTA / 16 - 1_000L, QUOTA + QUOTA / 16L);
+        assertThat(Receipts.bytesWithout(cluster.state())).isBetween(QUOTA + QUOTA / 16 - 1_000L, QUOTA + QUOTA / 16L);
         assertVaultFailsOver();
     }
 
@@ -218,7 +217,7 @@ class QuotaReserveTest {
         // These names contain no digits, so each is a group of its own.
         repeatUntilFull(
                 name -> create(Integer.toBinaryString(name).replace('0', 'a').replace('1', 'b'), "1h"));
-        assertThat(cluster.state().heapBytes()).isGreaterThan(QUOTA + QUOTA * 9 / 64 - 1_000);
+        assertThat(Receipts.bytesWithout(cluster.state())).isGreaterThan(QUOTA + QUOTA * 9 / 64 - 1_000);
 
         assertThat(lock(LOCK, standby, "standby").value())
                 .as("the lock is still held")

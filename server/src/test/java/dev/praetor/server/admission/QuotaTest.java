@@ -4,9 +4,9 @@ import static dev.praetor.server.admission.AdmissionCluster.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.praetor.state.receipt.Receipts;
 import dev.praetor.gossip.cluster.CapacityTag;
 import dev.praetor.model.catalog.HealthCheck;
-import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.protocol.AclMethods;
 import dev.praetor.protocol.KvMethods;
 import dev.praetor.protocol.SessionMethods;
@@ -34,8 +34,7 @@ class QuotaTest {
     private static final String FULL = "State store quota exceeded";
     private static final String LARGE = "x".repeat(100_000);
 
-    /** This version keeps no receipts, which take memory outside the quota. */
-    private final AdmissionCluster cluster = new AdmissionCluster(ClusterVersion.V1);
+    private final AdmissionCluster cluster = new AdmissionCluster();
 
     private int keys;
 
@@ -61,7 +60,7 @@ class QuotaTest {
     private void fill(String... values) {
         for (String value : values) {
             while (!add(value).failed()) {
-                assertThat(cluster.state().heapBytes()).isLessThanOrEqualTo(usage().quota());
+                assertThat(Receipts.bytesWithout(cluster.state())).isLessThanOrEqualTo(usage().quota());
             }
         }
     }

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What this release's first leader stores. One of the three servers never starts. */
 class FirstElectionTest {
@@ -55,25 +55,16 @@ class FirstElectionTest {
         }
     }
 
-    /** The second argument is what 0.8.0 may have stored. A takeover stores {@code key-indexes} without the rest. */
+    /** The arguments are what earlier releases may have stored. */
     @ParameterizedTest
-    @CsvSource({
-        "V1, mesh",
-        "V1, chain-rules key-indexes",
-        "V2, receipts ttl",
-        "V3, receipts receipt-results canaries",
-        "V4, receipts receipt-results canaries chain-rules key-indexes trial-history"
-    })
-    void upgradedClusterKeepsItsVersionAndGetsAllItsNames(ClusterVersion version, String stored) {
+    @ValueSource(strings = {"mesh", "chain-rules key-indexes", "receipts ttl", "receipts receipt-results canaries"})
+    void upgradedClusterGetsTheVersionOfThePreviousRelease(String stored) {
         try (TestCluster cluster = new TestCluster(3, List.of(stored.split(" ", -1)))) {
-            TestServer leader = elect(cluster);
-
-            assertThat(ClusterVersion.of(names(leader))).isEqualTo(version);
-            assertThat(names(leader)).containsAll(version.names());
+            assertThat(names(elect(cluster))).containsExactlyInAnyOrderElementsOf(ClusterVersion.SHARED.names());
         }
     }
 
-    /** Release 0.8.0 rejects every server that lacks a stored name, so the shared version must have exactly its names. */
+    /** The previous release rejects every server that lacks a stored name, so the shared version must have exactly its names. */
     @Test
     void sharedVersionHasTheFeaturesOfThePreviousRelease() {
         assertThat(String.join(

@@ -16,7 +16,7 @@ import java.util.List;
 final class Widgets {
 
     /** The version before the newest, which the previous release would have after a new one is added. */
-    static final ClusterVersion PREVIOUS = List.of(ClusterVersion.values()).get(ClusterVersion.NEWEST.number() - 1);
+    static final ClusterVersion PREVIOUS = List.of(ClusterVersion.values()).get(ClusterVersion.values().length - 2);
 
     static final CommandType COMMAND = CommandType.of(
             "WIDGET", 100, ClusterVersion.NEWEST, KVSRequestCodec.INSTANCE, new ApplyKeyCommand(), "fsm.widget");

@@ -5,16 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.praetor.base.Bytes;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
-import dev.praetor.model.feature.ClusterVersion;
-import dev.praetor.model.kv.DirEntryBuilder;
+import dev.praetor.model.config.ConfigEntryRequest;
+import dev.praetor.model.config.batch.ConfigBatchRequest;
 import dev.praetor.model.kv.IndexedDirEntries;
-import dev.praetor.model.kv.KVSRequest;
-import dev.praetor.protocol.KvMethods;
+import dev.praetor.protocol.ConfigMethods;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.rpc.select.SentCall;
 import dev.praetor.rpc.select.WaitingCalls;
 import dev.praetor.server.TestCluster;
+import dev.praetor.server.TestEntries;
 import dev.praetor.server.TestServer;
+import dev.praetor.state.config.FindEntries;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,21 +28,22 @@ class LeaderCallsTest {
 
     @Test
     void electionReroutesReadsFromAFrozenLeaderButNotWrites() {
-        // Later versions repeat the write.
-        try (TestCluster cluster = new TestCluster(3, ClusterVersion.V1.names())) {
+
+        try (TestCluster cluster = new TestCluster(3)) {
             TestServer leader = cluster.start(0);
             List<TestServer> followers = List.of(cluster.start(1), cluster.start(2));
             leader.advance(Duration.ofSeconds(5));
             leader.put("k", "old");
             long index = leader.get("k").meta().index();
-            KVSRequest set = new KVSRequest(
-                    "", "set", new DirEntryBuilder().key(Bytes.of("unsent")).build(), TestServer.NO_TOKEN);
+            // This kind of write gets no ticket, so it cannot be repeated.
+            ConfigEntryRequest set =
+                    ConfigBatchRequest.upsert(TestEntries.entry("service-defaults", "unsent", "'Protocol': 'http'"));
 
             cluster.freeze(0);
             List<TestServer.Call<IndexedDirEntries>> reads = followers.stream()
                     .map(follower -> follower.watch("k", index))
                     .toList();
-            TestServer.Call<Boolean> write = followers.getLast().start(KvMethods.APPLY, set);
+            TestServer.Call<Boolean> write = followers.getLast().start(ConfigMethods.APPLY, set);
             cluster.consensus.isolate(List.of(TestCluster.id(0)));
             leader.advance(Duration.ofSeconds(2));
             followers.getFirst().put("k", "new");
@@ -52,7 +54,8 @@ class LeaderCallsTest {
             assertThat(write.isDone()).isFalse();
             leader.advance(Duration.ofSeconds(4));
             assertThat(write.error()).contains("the former leader", "may or may not have been applied");
-            assertThat(followers.getFirst().get("unsent").entries()).isNullOrEmpty();
+            assertThat(FindEntries.ofKind(followers.getFirst().node.consensus().snapshot(), "service-defaults"))
+                    .isEmpty();
         }
     }
 

@@ -20,7 +20,7 @@ public final class BackupStateModule {
     public static final CommandType REPORT_BACKUPS = CommandType.of(
             "REPORT_BACKUPS",
             115,
-            ClusterVersion.V1,
+            ClusterVersion.V4,
             BackupReportRequestCodec.INSTANCE,
             BackupStateModule::apply,
             "fsm.backup");
@@ -29,7 +29,7 @@ public final class BackupStateModule {
     public static final CommandType SHARE_BACKUP_SCHEDULE = CommandType.of(
             "SHARE_BACKUP_SCHEDULE",
             118,
-            ClusterVersion.V1,
+            ClusterVersion.V4,
             SharedScheduleCodec.INSTANCE,
             BackupStateModule::share,
             "fsm.backup");

@@ -24,7 +24,7 @@ public final class BackupTable {
     public static final Table<BackupReport> REPORTS = new Table<>(
             28,
             "backup-reports",
-            ClusterVersion.V1,
+            ClusterVersion.V4,
             RowCodec.of(BackupReportCodec.INSTANCE),
             report -> key(report.lockKey()),
             _ -> 0);
@@ -34,7 +34,7 @@ public final class BackupTable {
     public static final Table<SharedSchedule> SHARED = new Table<>(
             37,
             "backup-schedule",
-            ClusterVersion.V1,
+            ClusterVersion.V4,
             RowCodec.of(SharedScheduleCodec.INSTANCE),
             _ -> SHARED_KEY,
             _ -> 0);

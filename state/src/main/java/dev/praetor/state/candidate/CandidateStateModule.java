@@ -27,7 +27,7 @@ public final class CandidateStateModule {
     public static final CommandType START = CommandType.of(
             "START_CANDIDATE",
             103,
-            ClusterVersion.V3,
+            ClusterVersion.V4,
             StoredCandidateCodec.INSTANCE,
             CandidateStateModule::start,
             "fsm.candidate");
@@ -36,7 +36,7 @@ public final class CandidateStateModule {
     public static final CommandType UPDATE = CommandType.of(
             "UPDATE_CANDIDATE",
             104,
-            ClusterVersion.V3,
+            ClusterVersion.V4,
             CandidateTransitionCodec.INSTANCE,
             CandidateStateModule::update,
             "fsm.candidate");

@@ -37,7 +37,7 @@ public final class ImportedCatalog {
     public static final Table<ImportedService> SERVICES = new Table<ImportedService>(
                     32,
                     "imported-services",
-                    ClusterVersion.V1,
+                    ClusterVersion.V4,
                     RowCodec.of(ImportedServiceCodec.INSTANCE),
                     service -> key(service.peer(), service.name()),
                     ImportedService::modifyIndex)

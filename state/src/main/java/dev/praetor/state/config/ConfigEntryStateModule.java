@@ -28,7 +28,7 @@ public final class ConfigEntryStateModule {
     public static final CommandType CONFIG_BATCH = CommandType.of(
                     "CONFIG_BATCH",
                     112,
-                    ClusterVersion.V1,
+                    ClusterVersion.V4,
                     ConfigBatchRequestCodec.INSTANCE,
                     new ApplyConfigBatch(),
                     "fsm.config_batch")

@@ -19,7 +19,7 @@ public final class CaStateModule {
     public static final CommandType CONNECT_CA = CommandType.of(
                     "CONNECT_CA",
                     13,
-                    ClusterVersion.V1,
+                    ClusterVersion.V4,
                     CARequestCodec.INSTANCE,
                     new ApplyCaRequest(),
                     "fsm.ca",
@@ -30,7 +30,7 @@ public final class CaStateModule {
     public static final CommandType CONNECT_CA_LEAF = CommandType.of(
                     "CONNECT_CA_LEAF",
                     21,
-                    ClusterVersion.V1,
+                    ClusterVersion.V4,
                     CALeafRequestCodec.INSTANCE,
                     (_, transaction) -> transaction.index(),
                     "fsm.ca.leaf",

@@ -24,7 +24,7 @@ public final class CaTables {
     public static final Table<CARoot> ROOTS = new Table<>(
             25,
             "connect-ca-roots",
-            ClusterVersion.V1,
+            ClusterVersion.V4,
             RowCodec.of(CARootCodec.INSTANCE),
             root -> key(root.id()),
             root -> root.raftIndex().modifyIndex());
@@ -32,7 +32,7 @@ public final class CaTables {
     public static final Table<CAConfiguration> CONFIG = new Table<>(
             26,
             "connect-ca-config",
-            ClusterVersion.V1,
+            ClusterVersion.V4,
             RowCodec.of(CAConfigurationCodec.INSTANCE),
             _ -> CONFIG_KEY,
             config -> config.raftIndex().modifyIndex());
@@ -41,7 +41,7 @@ public final class CaTables {
     public static final Table<CAConsulProviderState> PROVIDER_STATES = new Table<>(
             27,
             "connect-ca-builtin",
-            ClusterVersion.V1,
+            ClusterVersion.V4,
             RowCodec.of(CAConsulProviderStateCodec.INSTANCE),
             state -> key(state.id()),
             state -> state.raftIndex().modifyIndex());

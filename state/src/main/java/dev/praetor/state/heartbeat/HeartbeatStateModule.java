@@ -30,7 +30,7 @@ public final class HeartbeatStateModule {
     public static final Table<HeartbeatAgent> AGENTS = new Table<>(
             43,
             "heartbeat-agents",
-            ClusterVersion.V1,
+            ClusterVersion.V4,
             RowCodec.of(HeartbeatAgentCodec.INSTANCE),
             agent -> key(agent.name()),
             HeartbeatAgent::modifyIndex);
@@ -39,7 +39,7 @@ public final class HeartbeatStateModule {
     public static final CommandType UPDATE = CommandType.of(
             "UPDATE_HEARTBEAT_AGENTS",
             108,
-            ClusterVersion.V1,
+            ClusterVersion.V4,
             HeartbeatAgentsUpdateCodec.INSTANCE,
             HeartbeatStateModule::update,
             "fsm.heartbeat_agents");

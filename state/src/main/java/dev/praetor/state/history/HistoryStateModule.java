@@ -23,7 +23,7 @@ public final class HistoryStateModule {
     public static final CommandType ERASE_HISTORY = CommandType.of(
             "ERASE_HISTORY",
             119,
-            ClusterVersion.V1,
+            ClusterVersion.V4,
             EraseRequestCodec.INSTANCE,
             HistoryStateModule::erase,
             "fsm.erase_history");

@@ -15,7 +15,7 @@ public final class JoinStateModule {
     public static final CommandType JOIN_TOKEN = CommandType.of(
             "JOIN_TOKEN",
             113,
-            ClusterVersion.V1,
+            ClusterVersion.V4,
             JoinTokenCommandCodec.INSTANCE,
             new ApplyJoinToken(),
             "fsm.join_token");
@@ -24,7 +24,7 @@ public final class JoinStateModule {
     public static final CommandType ENROLLMENT = CommandType.of(
             "ENROLLMENT",
             114,
-            ClusterVersion.V1,
+            ClusterVersion.V4,
             EnrollmentCommandCodec.INSTANCE,
             new ApplyEnrollment(),
             "fsm.enrollment");
@@ -32,7 +32,7 @@ public final class JoinStateModule {
     public static final CommandType CA_ROTATION = CommandType.of(
             "CA_ROTATION",
             123,
-            ClusterVersion.V1,
+            ClusterVersion.V4,
             CaRotationCommandCodec.INSTANCE,
             new ApplyCaRotation(),
             "fsm.ca_rotation");

@@ -24,7 +24,7 @@ public final class JoinTables {
     public static final Table<ClusterAuthority> AUTHORITY = new Table<>(
             29,
             "cluster-ca",
-            ClusterVersion.V1,
+            ClusterVersion.V4,
             RowCodec.of(ClusterAuthorityCodec.INSTANCE),
             _ -> AUTHORITY_KEY,
             ClusterAuthority::modifyIndex);
@@ -32,7 +32,7 @@ public final class JoinTables {
     public static final Table<StoredJoinToken> TOKENS = new Table<>(
             30,
             "join-tokens",
-            ClusterVersion.V1,
+            ClusterVersion.V4,
             RowCodec.of(StoredJoinTokenCodec.INSTANCE),
             token -> tokenKey(token.id()),
             StoredJoinToken::modifyIndex);
@@ -40,7 +40,7 @@ public final class JoinTables {
     public static final Table<EnrolledNode> NODES = new Table<>(
             31,
             "enrolled-nodes",
-            ClusterVersion.V1,
+            ClusterVersion.V4,
             RowCodec.of(EnrolledNodeCodec.INSTANCE),
             node -> nodeKey(node.name()),
             EnrolledNode::modifyIndex);

@@ -19,7 +19,7 @@ public final class RotationTables {
     public static final Table<CaRotation> ROTATION = new Table<>(
             38,
             "cluster-ca-rotation",
-            ClusterVersion.V1,
+            ClusterVersion.V4,
             RowCodec.of(CaRotationCodec.INSTANCE),
             _ -> ROTATION_KEY,
             CaRotation::modifyIndex);
@@ -28,7 +28,7 @@ public final class RotationTables {
     public static final Table<EnrolledNode> CONFIRMED = new Table<>(
             39,
             "cluster-ca-confirmations",
-            ClusterVersion.V1,
+            ClusterVersion.V4,
             RowCodec.of(EnrolledNodeCodec.INSTANCE),
             node -> JoinTables.nodeKey(node.name()),
             EnrolledNode::modifyIndex);

@@ -36,7 +36,7 @@ public final class Candidates {
     public static final Table<StoredCandidate> TABLE = new Table<>(
             47,
             "candidates",
-            ClusterVersion.V3,
+            ClusterVersion.V4,
             RowCodec.of(StoredCandidateCodec.INSTANCE),
             row -> key(row.candidate().id()),
             row -> row.candidate().modifyIndex());

@@ -21,14 +21,14 @@ public final class KeyTtlCommands {
     public static final CommandType SET_EXPIRING_KEY = CommandType.of(
             "SET_EXPIRING_KEY",
             121,
-            ClusterVersion.V1,
+            ClusterVersion.V4,
             SetExpiringKeyCodec.INSTANCE,
             KeyTtlCommands::set,
             "fsm.kvs_ttl");
 
     /** Deletes expired keys. Returns nothing. */
     public static final CommandType EXPIRE_KEYS = CommandType.of(
-            "EXPIRE_KEYS", 122, ClusterVersion.V1, ExpireKeysCodec.INSTANCE, KeyTtlCommands::expire, "fsm.kvs_expire");
+            "EXPIRE_KEYS", 122, ClusterVersion.V4, ExpireKeysCodec.INSTANCE, KeyTtlCommands::expire, "fsm.kvs_expire");
 
     private KeyTtlCommands() {}
 

@@ -15,7 +15,7 @@ public record WithOwnIndex<T extends @Nullable Object>(KeyQuery<T> query) implem
 
     /**
      * Returns the query to run for a request. The choice is not part of {@link #run}, because a cached result would then
-     * keep its old index after the feature's first use.
+     * keep its old index after the cluster version is stored.
      */
     public static <T extends @Nullable Object> Query<T> ifSafe(
             KeyQuery<T> query, StateSnapshot state, QueryOptions options) {

@@ -28,7 +28,7 @@ public final class AgentlessCommands {
     public static final CommandType REGISTER = CommandType.of(
             "AGENTLESS_REGISTER",
             101,
-            ClusterVersion.V1,
+            ClusterVersion.V4,
             ClusterRegistrationCodec.INSTANCE,
             AgentlessCommands::register,
             "fsm.register");
@@ -37,7 +37,7 @@ public final class AgentlessCommands {
     public static final CommandType PRUNE = CommandType.of(
             "AGENTLESS_PRUNE",
             102,
-            ClusterVersion.V1,
+            ClusterVersion.V4,
             PruneDefinitionsCodec.INSTANCE,
             AgentlessCommands::prune,
             "fsm.deregister");

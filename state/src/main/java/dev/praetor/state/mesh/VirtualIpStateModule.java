@@ -16,7 +16,7 @@ public final class VirtualIpStateModule {
     public static final CommandType MANUAL_VIRTUAL_IPS = CommandType.of(
                     "UPDATE_VIRTUAL_IP",
                     43,
-                    ClusterVersion.V1,
+                    ClusterVersion.V4,
                     ServiceVirtualIpCodec.INSTANCE,
                     new ApplyManualVirtualIps(),
                     "fsm.virtual_ip")
@@ -26,7 +26,7 @@ public final class VirtualIpStateModule {
     public static final CommandType ENABLE_VIRTUAL_IPS = CommandType.of(
                     "ENABLE_VIRTUAL_IPS",
                     110,
-                    ClusterVersion.V1,
+                    ClusterVersion.V4,
                     EnableVirtualIpsRequestCodec.INSTANCE,
                     new ApplyEnableVirtualIps(),
                     "fsm.enable_virtual_ips")

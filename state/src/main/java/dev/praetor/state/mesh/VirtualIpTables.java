@@ -18,7 +18,7 @@ public final class VirtualIpTables {
     public static final Table<ServiceVirtualIp> ASSIGNED = new Table<ServiceVirtualIp>(
                     22,
                     "service-virtual-ips",
-                    ClusterVersion.V1,
+                    ClusterVersion.V4,
                     RowCodec.of(ServiceVirtualIpCodec.INSTANCE),
                     row -> key(row.service().peer(), row.service().serviceName().name()),
                     row -> row.raftIndex().modifyIndex())
@@ -51,7 +51,7 @@ public final class VirtualIpTables {
     static final Table<FreeVirtualIp> FREE = new Table<>(
             23,
             "free-virtual-ips",
-            ClusterVersion.V1,
+            ClusterVersion.V4,
             RowCodec.of(FreeVirtualIpCodec.INSTANCE),
             row -> freeKey(row.isCounter()),
             _ -> 0);
@@ -63,7 +63,7 @@ public final class VirtualIpTables {
     static final Table<Boolean> STATUS = new Table<>(
             24,
             "virtual-ip-status",
-            ClusterVersion.V1,
+            ClusterVersion.V4,
             RowCodec.of((complete, out) -> out.bool(complete), MsgpackReader::bool),
             _ -> Scope.LOCAL.prefix(),
             _ -> 0);

@@ -24,13 +24,13 @@ public final class MigrationStateModule {
 
     /** No query blocks on this table, so its only row carries no index. */
     public static final Table<StoredMigration> TABLE = new Table<>(
-            40, "migration", ClusterVersion.V1, RowCodec.of(StoredMigrationCodec.INSTANCE), _ -> KEY, _ -> 0);
+            40, "migration", ClusterVersion.V4, RowCodec.of(StoredMigrationCodec.INSTANCE), _ -> KEY, _ -> 0);
 
     /** Returns {@code true}. */
     public static final CommandType MIGRATION = CommandType.of(
             "MIGRATION",
             125,
-            ClusterVersion.V1,
+            ClusterVersion.V4,
             MigrationUpdateCodec.INSTANCE,
             MigrationStateModule::apply,
             "fsm.migration");

@@ -22,14 +22,14 @@ public final class ReplayStateModule {
 
     /** Has a row while the data equals Consul's at some position. A restore removes it. */
     public static final Table<ReplayPosition> POSITION = new Table<>(
-            42, "replay-position", ClusterVersion.V1, RowCodec.of(ReplayPositionCodec.INSTANCE), _ -> KEY, _ -> 0);
+            42, "replay-position", ClusterVersion.V4, RowCodec.of(ReplayPositionCodec.INSTANCE), _ -> KEY, _ -> 0);
 
     /**
      * Returns nothing, or the entry at which the batch stopped. The state machine handles it directly, because it
      * writes at Consul's indexes instead of its own.
      */
     public static final CommandType REPLAY = CommandType.of(
-            "REPLAY", 109, ClusterVersion.V1, ReplayRequestCodec.INSTANCE, ReplayStateModule::reject, "fsm.replay");
+            "REPLAY", 109, ClusterVersion.V4, ReplayRequestCodec.INSTANCE, ReplayStateModule::reject, "fsm.replay");
 
     public static final StateModule MODULE =
             new StateModule(List.of(TableDescriptor.internal(POSITION)), List.of(REPLAY));

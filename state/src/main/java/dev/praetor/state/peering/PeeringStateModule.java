@@ -66,7 +66,7 @@ public final class PeeringStateModule {
         return CommandType.of(
                         name,
                         number,
-                        ClusterVersion.V1,
+                        ClusterVersion.V4,
                         codec,
                         afterAdoption,
                         "fsm.peering",

@@ -27,7 +27,7 @@ public final class PeeringTables {
     public static final Table<Peering> PEERINGS = new Table<>(
             33,
             "peering",
-            ClusterVersion.V1,
+            ClusterVersion.V4,
             RowCodec.of(PeeringCodec.INSTANCE),
             peering -> key(peering.name()),
             Peering::modifyIndex);
@@ -37,7 +37,7 @@ public final class PeeringTables {
     public static final Table<TrustBundle> BUNDLES = new Table<>(
             34,
             "peering-trust-bundles",
-            ClusterVersion.V1,
+            ClusterVersion.V4,
             RowCodec.of(TrustBundleCodec.INSTANCE),
             bundle -> key(bundle.peerName()),
             TrustBundle::modifyIndex);
@@ -45,7 +45,7 @@ public final class PeeringTables {
     public static final Table<PeeringSecrets> SECRETS = new Table<>(
             35,
             "peering-secrets",
-            ClusterVersion.V1,
+            ClusterVersion.V4,
             RowCodec.of(PeeringSecretsCodec.INSTANCE),
             secrets -> key(secrets.peeringId()),
             _ -> 0);
@@ -54,7 +54,7 @@ public final class PeeringTables {
     public static final Table<PeeringCertificate> CERTIFICATE = new Table<>(
             36,
             "peering-certificate",
-            ClusterVersion.V1,
+            ClusterVersion.V4,
             RowCodec.of(PeeringCertificateCodec.INSTANCE),
             _ -> Scope.LOCAL.prefix(),
             _ -> 0);

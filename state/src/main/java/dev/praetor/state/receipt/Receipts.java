@@ -45,7 +45,7 @@ public final class Receipts {
     public static final Table<Receipt> RECEIPTS = new Table<>(
             44,
             "receipts",
-            ClusterVersion.V2,
+            ClusterVersion.V4,
             new ReceiptCodec(),
             row -> row.key().array(),
             Receipt::index);
@@ -54,7 +54,7 @@ public final class Receipts {
     private static final Index<Receipt> LARGE_RESULTS = RECEIPTS.index(Receipts::dueKey);
 
     private static final Table<Ledger> LEDGER = new Table<>(
-            45, "receipt-ledger", ClusterVersion.V2, RowCodec.of(Ledger::write, Ledger::read), _ -> LEDGER_KEY, _ -> 0);
+            45, "receipt-ledger", ClusterVersion.V4, RowCodec.of(Ledger::write, Ledger::read), _ -> LEDGER_KEY, _ -> 0);
 
     /** A restore empties both tables, and its index floor then expires all earlier tickets. */
     public static final StateModule MODULE =

@@ -40,7 +40,7 @@ public final class ReportStateModule {
     public static final Table<StoredReport> REPORTS = new Table<>(
             46,
             "config-reports",
-            ClusterVersion.V2,
+            ClusterVersion.V4,
             RowCodec.of(StoredReportCodec.INSTANCE),
             row -> key(row.report()),
             StoredReport::modifyIndex);
@@ -59,7 +59,7 @@ public final class ReportStateModule {
     public static final CommandType REPORT_CONFIG = CommandType.of(
             "REPORT_CONFIG",
             106,
-            ClusterVersion.V2,
+            ClusterVersion.V4,
             ReportWriteCodec.INSTANCE,
             ReportStateModule::apply,
             "fsm.config_report");

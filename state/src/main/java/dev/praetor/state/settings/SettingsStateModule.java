@@ -22,7 +22,7 @@ public final class SettingsStateModule {
     public static final CommandType UPDATE_SETTINGS = CommandType.of(
             "UPDATE_SETTINGS",
             117,
-            ClusterVersion.V1,
+            ClusterVersion.V4,
             SettingsUpdateCodec.INSTANCE,
             SettingsStateModule::update,
             "fsm.settings");

@@ -32,7 +32,7 @@ public final class SettingsTable {
 
     /** Has at most one row. No query blocks on it. */
     public static final Table<StoredSettings> SETTINGS = new Table<>(
-            41, "cluster-settings", ClusterVersion.V1, RowCodec.of(StoredSettingsCodec.INSTANCE), _ -> KEY, _ -> 0);
+            41, "cluster-settings", ClusterVersion.V4, RowCodec.of(StoredSettingsCodec.INSTANCE), _ -> KEY, _ -> 0);
 
     private SettingsTable() {}
 

@@ -50,7 +50,7 @@ final class GatedFeaturesPageTest {
 
     private static String row(ClusterVersion version) {
         List<String> earlier =
-                List.of(ClusterVersion.values()).get(version.number() - 1).names();
+                List.of(ClusterVersion.values()).get(VERSIONS.indexOf(version)).names();
         String names = version.names().stream()
                 .filter(name -> !earlier.contains(name))
                 .sorted()

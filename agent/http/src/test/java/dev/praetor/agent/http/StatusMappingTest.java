@@ -11,7 +11,7 @@ class StatusMappingTest {
 
     @Test
     void unavailableFeatureIs501AfterForwarding() {
-        String error = FeatureErrors.unfinished("canaries", ClusterVersion.V3, ClusterVersion.V2);
+        String error = FeatureErrors.unfinished("WIDGET", ClusterVersion.NEWEST, ClusterVersion.SHARED);
         RpcException forwarded = RpcException.received("rpc error making call: raft apply failed: " + error);
         assertThat(StatusMapping.response(forwarded).status()).isEqualTo(501);
     }

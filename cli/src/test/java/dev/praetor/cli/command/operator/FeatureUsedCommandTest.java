@@ -25,15 +25,15 @@ final class FeatureUsedCommandTest {
 
     @Test
     void theNewestFeatureLimitsTheDowngrade() {
-        assertThat(list("mesh", "receipts", "join")).isEqualTo("""
-            Cluster version: 2
+        assertThat(list("mesh", "version-5", "join")).isEqualTo("""
+            Cluster version: 5
 
             Since    Feature
-            0.6.0    receipts
-            0.3.0    join
-            0.3.0    mesh
+            0.10.0   version-5
+            0.9.0    join
+            0.9.0    mesh
 
-            Oldest release with all of these features: 0.6.0
+            Oldest release with all of these features: 0.10.0
             """);
         assertThat(list("mesh", "of-a-later-release")).endsWith(": unknown\n");
     }

@@ -1,7 +1,6 @@
 package dev.praetor.server.endpoint.candidate;
 
 import dev.praetor.model.candidate.IndexedCandidates;
-import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.protocol.CandidateMethods;
 import dev.praetor.server.endpoint.AclFilters;
 import dev.praetor.server.module.CommitListeners;
@@ -32,12 +31,9 @@ public final class CandidateModule implements ServerModule {
 
     @Override
     public void register(ModuleRegistry registry, ServerContext context) {
-        Runnable enabled = () -> context.versionGate().require(ClusterVersion.V3, "canaries");
-        registry.method(
-                CandidateMethods.UPDATE, enabled, new CandidateWrites(context.proposals(), context.clock())::update);
+        registry.method(CandidateMethods.UPDATE, new CandidateWrites(context.proposals(), context.clock())::update);
         registry.method(
                 CandidateMethods.LIST,
-                enabled,
                 (request, permissions) -> context.watches()
                         .read(
                                 Read.listing(

@@ -44,13 +44,9 @@ import org.jspecify.annotations.Nullable;
 /** Validates and proposes a job's requests. */
 public record CandidateWrites(Proposals proposals, Clock clock) {
 
-    /**
-     * Starts a candidate for a sync's authorized transaction, which is null if it would change nothing.
-     *
-     * @param recorded whether history may record it
-     */
+    /** Starts a candidate for a sync's authorized transaction, which is null if it would change nothing. */
     public Reply<RpcResponse<Candidate>> start(
-            CandidateSync request, @Nullable Command write, boolean recorded, Permissions permissions) {
+            CandidateSync request, @Nullable Command write, Permissions permissions) {
         StoredCandidate earlier = find(request.id());
         if (write == null) {
             throw invalid("Nothing to try: the keys already have these values");
@@ -66,8 +62,7 @@ public record CandidateWrites(Proposals proposals, Clock clock) {
         if (conflict != null) {
             throw conflict(conflict);
         }
-        StoredCandidate start =
-                recorded ? new StoredCandidate(row.candidate(), row.entries(), row.deadline(), true) : row;
+        StoredCandidate start = new StoredCandidate(row.candidate(), row.entries(), row.deadline(), true);
         return proposals
                 .dryRun(write)
                 .then(_ -> proposals.propose(CandidateStateModule.START, start, ""))

@@ -8,19 +8,16 @@ import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.dispatch.TicketedWrite;
 import dev.praetor.server.endpoint.candidate.CandidateWrites;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** A sync in two steps: {@link #start} offers its plan to the canaries, and {@link #call} stores the same plan. */
-record CanarySync(Sync sync, Clock clock, BooleanSupplier recordsTrials)
-        implements TicketedWrite<CandidateSync, Boolean> {
+record CanarySync(Sync sync, Clock clock) implements TicketedWrite<CandidateSync, Boolean> {
 
     Reply<RpcResponse<Candidate>> start(CandidateSync request, Permissions permissions) {
         return sync.execute(
                 request.sync(),
                 permissions,
-                (held, plan) -> new CandidateWrites(held, clock)
-                        .start(request, plan.command(), recordsTrials.getAsBoolean(), permissions));
+                (held, plan) -> new CandidateWrites(held, clock).start(request, plan.command(), permissions));
     }
 
     /** The transaction ends the candidate, like any write to its keys. */

@@ -2,7 +2,6 @@ package dev.praetor.server.endpoint.history;
 
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.reply.Reply;
-import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.history.EraseRequest;
 import dev.praetor.model.history.HistoryException;
 import dev.praetor.model.history.HistoryKind;
@@ -95,11 +94,9 @@ public final class HistoryModule implements ServerModule {
                 new Sync(reads, context.proposals(), context.settings().acl().keyList());
         registry.method(KvMethods.SYNC, sync);
         registry.method(KvMethods.CHECK_SYNC, sync::check);
-        CanarySync canarySync = new CanarySync(
-                sync, context.clock(), () -> context.versionGate().has(ClusterVersion.V4));
-        Runnable canariesEnabled = () -> context.versionGate().require(ClusterVersion.V3, "canaries");
-        registry.method(CandidateMethods.START, canariesEnabled, canarySync::start);
-        registry.method(CandidateMethods.STORE, canariesEnabled, canarySync);
+        CanarySync canarySync = new CanarySync(sync, context.clock());
+        registry.method(CandidateMethods.START, canarySync::start);
+        registry.method(CandidateMethods.STORE, canarySync);
         ServiceMethod<EraseRequest, Long> erase =
                 (request, permissions) -> erase(context.proposals().by(permissions), request);
         registry.method(HistoryMethods.ERASE, erase);

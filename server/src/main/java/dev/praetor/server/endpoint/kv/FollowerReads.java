@@ -6,7 +6,6 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.candidate.Canary;
-import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.kv.IndexedDirEntries;
 import dev.praetor.model.request.KeyRequest;
 import dev.praetor.model.request.QueryMeta;
@@ -55,7 +54,6 @@ final class FollowerReads {
         QueryOptions options = request.options();
         if (request.serviceId().isEmpty()
                 || options.at() != null
-                || !context.versionGate().has(ClusterVersion.V3)
                 || !permissions
                         .authorizer()
                         .allows(

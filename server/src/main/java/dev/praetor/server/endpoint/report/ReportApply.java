@@ -8,7 +8,6 @@ import dev.praetor.check.StoredChecks;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.model.agentless.Agentless;
 import dev.praetor.model.catalog.HealthCheck;
-import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.report.ConfigReport;
 import dev.praetor.model.report.ReportWrite;
 import dev.praetor.protocol.RpcException;
@@ -29,12 +28,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Stores or withdraws a report. Only a report that says something new enters the log. */
-record ReportApply(Proposals proposals, Consensus consensus, Predicate<ClusterVersion> hasVersion)
-        implements ServiceMethod<ReportWrite, String> {
+record ReportApply(Proposals proposals, Consensus consensus) implements ServiceMethod<ReportWrite, String> {
 
     @Override
     public Reply<RpcResponse<String>> call(ReportWrite request, Permissions permissions) {
@@ -51,7 +48,6 @@ record ReportApply(Proposals proposals, Consensus consensus, Predicate<ClusterVe
 
     private Reply<String> write(ReportWrite request, Permissions permissions) {
         StateSnapshot state = proposals.state();
-        boolean canaries = hasVersion.test(ClusterVersion.V3);
         ConfigReport report = request.withdraw()
                 ? new ConfigReport(
                         request.report().node(),
@@ -60,10 +56,7 @@ record ReportApply(Proposals proposals, Consensus consensus, Predicate<ClusterVe
                         0,
                         "",
                         "")
-                : request.report()
-                        .withShortReason()
-                        .withCheckDelay(checkDelay(request.report(), state))
-                        .withCandidate(canaries ? request.report().candidate() : "");
+                : request.report().withShortReason().withCheckDelay(checkDelay(request.report(), state));
         ReportWrite write = new ReportWrite("", report, request.withdraw(), Responses.NO_TOKEN);
         // Such a report would cover changes that the instance has never seen.
         if (isAhead(report, state)) {
@@ -81,10 +74,7 @@ record ReportApply(Proposals proposals, Consensus consensus, Predicate<ClusterVe
                 .map(entry -> String.valueOf(entry.result()));
     }
 
-    private @Nullable Duration checkDelay(ConfigReport report, StateSnapshot state) {
-        if (!hasVersion.test(ClusterVersion.V4)) {
-            return null;
-        }
+    private static @Nullable Duration checkDelay(ConfigReport report, StateSnapshot state) {
         if (!Agentless.isNode(report.node())) {
             return report.checkDelay();
         }

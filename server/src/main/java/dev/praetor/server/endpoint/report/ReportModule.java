@@ -1,6 +1,5 @@
 package dev.praetor.server.endpoint.report;
 
-import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.model.report.IndexedReports;
 import dev.praetor.protocol.ConfigReportMethods;
 import dev.praetor.server.endpoint.AclFilters;
@@ -15,12 +14,8 @@ public final class ReportModule implements ServerModule {
 
     @Override
     public void register(ModuleRegistry registry, ServerContext context) {
-        Runnable enabled = () -> context.versionGate().require(ClusterVersion.V2, "config-reports");
-        registry.method(
-                ConfigReportMethods.APPLY,
-                enabled,
-                new ReportApply(context.proposals(), context.consensus(), context.versionGate()::has));
-        registry.method(ConfigReportMethods.LIST, enabled, (request, permissions) -> {
+        registry.method(ConfigReportMethods.APPLY, new ReportApply(context.proposals(), context.consensus()));
+        registry.method(ConfigReportMethods.LIST, (request, permissions) -> {
             boolean byName = !request.node().isEmpty() || !request.serviceId().isEmpty();
             boolean unreported = request.unreported() && !byName && !request.onlyRejected();
             ListReports query = new ListReports(

@@ -3,14 +3,11 @@ package dev.praetor.server.endpoint.kv;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.base.Bytes;
-import dev.praetor.model.feature.ClusterVersion;
-import dev.praetor.model.feature.FinishUpgradeRequest;
 import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.kv.DirEntryBuilder;
 import dev.praetor.model.kv.KVSRequest;
 import dev.praetor.model.request.KeyListRequest;
 import dev.praetor.model.request.KeyRequest;
-import dev.praetor.protocol.FeatureMethods;
 import dev.praetor.protocol.KvMethods;
 import dev.praetor.server.TestCluster;
 import dev.praetor.server.TestRestores;
@@ -23,19 +20,14 @@ import org.junit.jupiter.api.Test;
 
 class RestoredKeyIndexTest {
 
-    private static final FinishUpgradeRequest FINISH = new FinishUpgradeRequest("", TestServer.NO_TOKEN);
     private static final Bytes FOLDER = Bytes.of("db/");
     private static final String KEY = "db/leader";
 
-    private final TestServer server = new TestCluster(1, ClusterVersion.V3.names()).start(0);
+    private final TestServer server = new TestCluster(1).start(0);
 
     @AfterEach
     void close() {
         server.close();
-    }
-
-    private void finishUpgrade() {
-        server.call(FeatureMethods.FINISH_UPGRADE, FINISH);
     }
 
     private static DirEntry row(TestServer on) {
@@ -69,7 +61,6 @@ class RestoredKeyIndexTest {
 
     @Test
     void aTakeoverChangesNoIndex() {
-        finishUpgrade();
         server.put(KEY, "pg1");
         DirEntry before = row(server);
         TestRestores.takeOverCurrentState(server);
@@ -88,9 +79,7 @@ class RestoredKeyIndexTest {
 
     @Test
     void aRestoreRejectsAnEarlierIndexThatHappensToMatch() {
-        try (TestServer other = new TestCluster(1, ClusterVersion.V3.names()).start(0)) {
-            finishUpgrade();
-            other.call(FeatureMethods.FINISH_UPGRADE, FINISH);
+        try (TestServer other = new TestCluster(1).start(0)) {
             server.put(KEY, "seen");
             other.put(KEY, "unseen");
             DirEntry before = row(server);
@@ -109,30 +98,8 @@ class RestoredKeyIndexTest {
     }
 
     @Test
-    void aClusterThatMigratedEarlierWaitsEvenBeforeItsUpgradeIsFinished() {
-        server.put(KEY, "pg1");
-        DirEntry before = row(server);
-        TestRestores.restoreCurrentState(server);
-        reapAnotherKey();
-        assertWaitsOnModifyIndex();
-        long floor = server.get(KEY).meta().index();
-        var open = server.watch(KEY, floor);
-
-        finishUpgrade();
-
-        assertThat(server.get(KEY).meta().index())
-                .isEqualTo(server.listIndex("db/"))
-                .isEqualTo(before.raftIndex().modifyIndex())
-                .isLessThan(floor);
-        assertThat(open.isDone()).isFalse();
-        assertThat(checkAndSet(before)).isTrue();
-        assertThat(open.value().meta().index()).isGreaterThan(floor);
-    }
-
-    @Test
     void aRestoreSharesEqualValuesThatHaveOtherIndexes() {
         try (TestServer other = new TestServer()) {
-            finishUpgrade();
             List.of(server, other).forEach(each -> each.put(KEY, "same"));
             Bytes value = row(server).value();
             TestRestores.restore(other, server);
