@@ -116,6 +116,7 @@ import dev.praetor.state.peering.PeeringStateModule;
 import dev.praetor.state.report.ReportStateModule;
 import dev.praetor.state.settings.SettingsStateModule;
 import dev.praetor.state.system.SystemStateModule;
+import dev.praetor.state.upgrade.SharedSchedules;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -300,7 +301,7 @@ public final class Commands {
                                 HeartbeatAgent.ALIVE,
                                 7,
                                 9)))),
-                new Command(BackupStateModule.SHARE_BACKUP_SCHEDULE, new SharedSchedule("s1", "{}")),
+                new Command(SharedSchedules.SHARE, new SharedSchedule("s1", "{}")),
                 new Command(
                         SettingsStateModule.UPDATE_SETTINGS,
                         new SettingsUpdate(

@@ -177,7 +177,7 @@ public final class TestCluster implements AutoCloseable {
     public static StateSnapshot firstState(StateSnapshot empty, List<String> features) {
         Transaction state = new Transaction(empty.tables());
         state.begin(0);
-        features.forEach(name -> MessageType.SYSTEM_METADATA.apply(UsedFeatures.firstUse(new Feature(name)), state));
+        features.forEach(name -> MessageType.SYSTEM_METADATA.apply(UsedFeatures.store(new Feature(name)), state));
         if (!features.isEmpty() && !features.equals(ClusterVersion.NEWEST.names())) {
             MessageType.AUTOPILOT.apply(
                     new AutopilotSetConfigRequest("", AutopilotConfig.DEFAULT, false, TestServer.NO_TOKEN), state);

@@ -3,6 +3,7 @@ package dev.praetor.consensus.jraft;
 import dev.praetor.consensus.ConsensusStartException;
 import dev.praetor.consensus.FatalErrorHandler;
 import dev.praetor.consensus.jraft.repair.RaftFiles;
+import dev.praetor.consensus.jraft.storage.OldFiles;
 import dev.praetor.consensus.jraft.storage.PrivateFiles;
 import dev.praetor.consensus.jraft.storage.Remedies;
 import dev.praetor.model.recovery.ClusterIds;
@@ -21,7 +22,7 @@ record Startup(RaftFiles files, Generation generation, PeersRecovery peers) {
     static Startup run(JRaftSettings settings, LongSupplier snapshotIndex, FatalErrorHandler fatal) {
         try {
             PrivateFiles.createDirectory(settings.directory());
-            new SnapshotBackup(settings.snapshots()).revert();
+            OldFiles.revertSnapshotBackup(settings.snapshots());
             RaftFiles files =
                     new RaftFiles(settings.directory(), settings.self().id(), fatal);
             Generation generation = new Generation(settings, files.isRetired(), files.recovery(), snapshotIndex, fatal);

@@ -151,7 +151,7 @@ class StoredStateTest {
     @Test
     void rejectsDataOfALaterRelease() throws IOException {
         cluster.start("a", "a");
-        Command use = new Command(MessageType.SYSTEM_METADATA, UsedFeatures.firstUse(new Feature("later")));
+        Command use = new Command(MessageType.SYSTEM_METADATA, UsedFeatures.store(new Feature("later")));
         Commands.await(cluster.leader().apply(use, Consensus.ANY_TERM));
         cluster.stop("a");
         assertThatThrownBy(() -> read(cluster.files("a"))).hasMessageContaining("lacks the feature \"later\"");

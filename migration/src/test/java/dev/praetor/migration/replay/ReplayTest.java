@@ -3,6 +3,7 @@ package dev.praetor.migration.replay;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.praetor.state.upgrade.ReplayRule;
 import dev.praetor.base.Bytes;
 import dev.praetor.model.acl.ACLTemplatedPolicy;
 import dev.praetor.model.acl.ACLToken;
@@ -426,7 +427,7 @@ final class ReplayTest {
 
     @Test
     void findsASessionInAnyLetterCase() throws IOException {
-        standby.apply(MessageType.SYSTEM_METADATA, UsedFeatures.firstUse(Feature.ID_CASE));
+        standby.apply(MessageType.SYSTEM_METADATA, UsedFeatures.store(ReplayRule.ID_CASE.feature()));
         Bytes key = Bytes.of("leader");
         var lock = new KVSRequest(
                 "", "lock", new DirEntryBuilder().key(key).session("ABC").build(), new WriteRequest(""));
@@ -443,7 +444,7 @@ final class ReplayTest {
 
     @Test
     void stopsAtATokenUpdateThatConsulRejectsForItsLetterCase() throws IOException {
-        standby.apply(MessageType.SYSTEM_METADATA, UsedFeatures.firstUse(Feature.ID_CASE));
+        standby.apply(MessageType.SYSTEM_METADATA, UsedFeatures.store(ReplayRule.ID_CASE.feature()));
         standby.replay(List.of(setToken(start + 1, "abc")));
 
         assertThatThrownBy(() -> standby.replay(List.of(setToken(start + 2, "ABC"))))

@@ -12,9 +12,9 @@ import dev.praetor.server.module.CommitListeners;
 import dev.praetor.server.module.ModuleRegistry;
 import dev.praetor.server.module.ServerContext;
 import dev.praetor.server.module.ServerModule;
-import dev.praetor.state.backup.BackupTable;
 import dev.praetor.state.settings.SettingsTable;
 import dev.praetor.state.table.StateReader;
+import dev.praetor.state.upgrade.SharedSchedules;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
@@ -61,7 +61,7 @@ public final class SettingsModule implements ServerModule {
                 (snapshot, _) -> {
                     // Between restores, the export changes only together with the row.
                     if (!Objects.equals(SettingsTable.stored(snapshot), state.stored())
-                            || !Objects.equals(BackupTable.shared(snapshot), state.schedule())) {
+                            || !Objects.equals(SharedSchedules.get(snapshot), state.schedule())) {
                         observe(snapshot);
                     }
                 },

@@ -1,5 +1,6 @@
 package dev.praetor.server.clustersettings;
 
+import dev.praetor.state.upgrade.SharedSchedules;
 import dev.praetor.model.backup.SharedSchedule;
 import dev.praetor.model.settings.SettingsFile;
 import dev.praetor.model.settings.SettingsUpdate;
@@ -29,7 +30,7 @@ record SettingsState(
     static final String SCHEDULE = "snapshot_agent";
 
     static SettingsState of(StateReader state) {
-        return new SettingsState(SettingsTable.stored(state), BackupTable.shared(state), SettingsTable.export(state));
+        return new SettingsState(SettingsTable.stored(state), SharedSchedules.get(state), SettingsTable.export(state));
     }
 
     /** Returns the settings as they will be once the leader knows this server's file. */

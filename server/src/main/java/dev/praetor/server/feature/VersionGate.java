@@ -202,7 +202,7 @@ public final class VersionGate extends ForwardingConsensus {
                 version.names().stream().filter(name -> !present.contains(name)).toList();
         Reply<Void> all = Reply.done();
         for (String name : absent) {
-            Command command = new Command(SystemStateModule.SYSTEM_METADATA, UsedFeatures.firstUse(new Feature(name)));
+            Command command = new Command(SystemStateModule.SYSTEM_METADATA, UsedFeatures.store(new Feature(name)));
             Reply<Submission> proposed = raft.apply(command, term);
             all = all.then(_ -> proposed.then(VersionGate::requireApplied));
         }

@@ -19,9 +19,8 @@ import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.journal.Range;
 import dev.praetor.server.journal.Section;
 import dev.praetor.server.journal.Selection;
-import dev.praetor.state.backup.BackupStateModule;
-import dev.praetor.state.backup.BackupTable;
 import dev.praetor.state.settings.SettingsTable;
+import dev.praetor.state.upgrade.SharedSchedules;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -176,11 +175,11 @@ class SettingsModuleTest {
     void takesOverTheScheduleOfThePreviousRelease() {
         try (TestServer server = new TestServer()) {
             new Proposals(server.node.consensus())
-                    .propose(BackupStateModule.SHARE_BACKUP_SCHEDULE, new SharedSchedule("gone", "hourly"), "")
+                    .propose(SharedSchedules.SHARE, new SharedSchedule("gone", "hourly"), "")
                     .whenDone(_ -> {});
 
             assertThat(configure(server, Map.of()).applied).isEqualTo(Map.of(SCHEDULE, "hourly"));
-            assertThat(BackupTable.shared(server.node.consensus().snapshot())).isNull();
+            assertThat(SharedSchedules.get(server.node.consensus().snapshot())).isNull();
             assertThat(configure(server, Map.of(SCHEDULE, SettingsFile.OPT_OUT)).applied)
                     .isEmpty();
         }

@@ -1,5 +1,6 @@
 package dev.praetor.state.agentless;
 
+import dev.praetor.state.upgrade.ReplayRule;
 import dev.praetor.model.agentless.Agentless;
 import dev.praetor.model.feature.Feature;
 import dev.praetor.model.operator.SystemMetadataEntry;
@@ -68,7 +69,7 @@ public final class CheckDefinitions {
      * would differ.
      */
     public static void remove(Transaction transaction, String node, String checkId) {
-        if (Agentless.isNode(node) && UsedFeatures.contains(transaction, Feature.AGENTLESS)) {
+        if (Agentless.isNode(node) && ReplayRule.AGENTLESS.appliesTo(transaction)) {
             SystemMetadata.remove(transaction, key(checkId));
         }
     }

@@ -3,14 +3,13 @@ package dev.praetor.state.backup;
 import dev.praetor.model.backup.BackupReport;
 import dev.praetor.model.backup.BackupReportRequest;
 import dev.praetor.model.backup.BackupReportRequestCodec;
-import dev.praetor.model.backup.SharedSchedule;
-import dev.praetor.model.backup.SharedScheduleCodec;
 import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.state.command.CommandRejectedException;
 import dev.praetor.state.command.CommandType;
 import dev.praetor.state.schema.StateModule;
 import dev.praetor.state.schema.TableDescriptor;
 import dev.praetor.state.table.Transaction;
+import dev.praetor.state.upgrade.SharedSchedules;
 import java.util.List;
 
 /** The tables and commands for scheduled snapshots. */
@@ -25,33 +24,15 @@ public final class BackupStateModule {
             BackupStateModule::apply,
             "fsm.backup");
 
-    /** Replaces the shared schedule, or deletes it if the settings are empty. Only 0.4.0 leaders write it. */
-    public static final CommandType SHARE_BACKUP_SCHEDULE = CommandType.of(
-            "SHARE_BACKUP_SCHEDULE",
-            118,
-            ClusterVersion.V4,
-            SharedScheduleCodec.INSTANCE,
-            BackupStateModule::share,
-            "fsm.backup");
-
     /** Snapshots omit the schedule. It holds credentials, and a restored copy of a cluster would delete the original's backups. */
     public static final StateModule MODULE = new StateModule(
-            List.of(TableDescriptor.internal(BackupTable.REPORTS), TableDescriptor.preserved(BackupTable.SHARED)),
-            List.of(REPORT_BACKUPS, SHARE_BACKUP_SCHEDULE));
+            List.of(TableDescriptor.internal(BackupTable.REPORTS), TableDescriptor.preserved(SharedSchedules.TABLE)),
+            List.of(REPORT_BACKUPS, SharedSchedules.SHARE));
 
     /** Bounds the table and the work of a command. The embedded schedule is always accepted. */
     private static final int MAX_REPORTS = 64;
 
     private BackupStateModule() {}
-
-    private static Object share(SharedSchedule schedule, Transaction transaction) {
-        if (schedule.settings().isEmpty()) {
-            transaction.remove(BackupTable.SHARED, BackupTable.SHARED_KEY);
-        } else {
-            transaction.put(BackupTable.SHARED, schedule);
-        }
-        return true;
-    }
 
     private static Object apply(BackupReportRequest request, Transaction transaction) {
         BackupReport report = request.report();

@@ -3,21 +3,18 @@ package dev.praetor.state.backup;
 import dev.praetor.base.Bytes;
 import dev.praetor.model.backup.BackupReport;
 import dev.praetor.model.backup.BackupReportCodec;
-import dev.praetor.model.backup.SharedSchedule;
-import dev.praetor.model.backup.SharedScheduleCodec;
 import dev.praetor.model.feature.ClusterVersion;
 import dev.praetor.state.kv.KeyReads;
 import dev.praetor.state.table.KeyBuilder;
 import dev.praetor.state.table.RowCodec;
 import dev.praetor.state.table.StateReader;
 import dev.praetor.state.table.Table;
-import dev.praetor.state.table.Transaction;
 import dev.praetor.state.tree.Cursor;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The status of each snapshot schedule, by lock key, and the schedule that 0.4.0 servers share. */
+/** The status of each snapshot schedule, by lock key. */
 public final class BackupTable {
 
     /** No query blocks on this table, so its rows carry no index. */
@@ -29,28 +26,7 @@ public final class BackupTable {
             report -> key(report.lockKey()),
             _ -> 0);
 
-    static final byte[] SHARED_KEY = new KeyBuilder().build();
-
-    public static final Table<SharedSchedule> SHARED = new Table<>(
-            37,
-            "backup-schedule",
-            ClusterVersion.V4,
-            RowCodec.of(SharedScheduleCodec.INSTANCE),
-            _ -> SHARED_KEY,
-            _ -> 0);
-
     private BackupTable() {}
-
-    /** Returns the schedule that 0.4.0 has stored, or null once it has moved to the cluster's settings. */
-    public static @Nullable SharedSchedule shared(StateReader state) {
-        return state.table(SHARED).rows().get(SHARED_KEY);
-    }
-
-    public static void removeShared(Transaction transaction) {
-        if (shared(transaction) != null) {
-            transaction.remove(SHARED, SHARED_KEY);
-        }
-    }
 
     static byte[] key(String lockKey) {
         return new KeyBuilder().text(lockKey).build();

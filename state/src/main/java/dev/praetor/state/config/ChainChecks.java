@@ -1,5 +1,6 @@
 package dev.praetor.state.config;
 
+import dev.praetor.state.upgrade.ReplayRule;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.model.chain.ChainCompiler;
 import dev.praetor.model.chain.ChainException;
@@ -29,7 +30,7 @@ final class ChainChecks {
 
     /** @param remedy how to change the protocol of services that a resolver links */
     private ChainChecks(StateReader state, EntryLookup before, String remedy) {
-        this.legacy = !UsedFeatures.contains(state, Feature.CHAIN_RULES);
+        this.legacy = !ReplayRule.CHAIN_RULES.appliesTo(state);
         this.before = before;
         this.remedy = remedy;
     }

@@ -2,13 +2,13 @@ package dev.praetor.state.config;
 
 import dev.praetor.model.config.batch.ConfigBatchRequest;
 import dev.praetor.model.config.entry.ConfigEntry;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.command.CommandRejectedException;
 import dev.praetor.state.feature.UsedFeatures;
 import dev.praetor.state.system.SystemStateModule;
 import dev.praetor.state.table.Transaction;
+import dev.praetor.state.upgrade.ReplayRule;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -23,11 +23,12 @@ public final class TrialState {
         this.transaction = new Transaction(base.tables());
     }
 
-    /** Returns a copy that uses {@link Feature#CHAIN_RULES}, as every write of this release does. */
+    /** Returns a copy that uses {@link ReplayRule#CHAIN_RULES}, as every write of this release does. */
     public static TrialState of(StateSnapshot base) {
         TrialState trial = new TrialState(base);
         trial.begin();
-        SystemStateModule.SYSTEM_METADATA.apply(UsedFeatures.firstUse(Feature.CHAIN_RULES), trial.transaction);
+        SystemStateModule.SYSTEM_METADATA.apply(
+                UsedFeatures.store(ReplayRule.CHAIN_RULES.feature()), trial.transaction);
         return trial;
     }
 

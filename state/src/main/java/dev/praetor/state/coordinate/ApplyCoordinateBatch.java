@@ -2,11 +2,10 @@ package dev.praetor.state.coordinate;
 
 import dev.praetor.model.catalog.Coordinate;
 import dev.praetor.model.coordinate.CoordinateBatch;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.command.CommandHandler;
-import dev.praetor.state.feature.UsedFeatures;
 import dev.praetor.state.table.Transaction;
+import dev.praetor.state.upgrade.ReplayRule;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +33,7 @@ public final class ApplyCoordinateBatch implements CommandHandler<CoordinateBatc
 
     private static void removeOtherSpellings(Coordinate coordinate, Transaction transaction) {
         List<Coordinate> replaced = CoordinateTables.inOtherCase(transaction, coordinate);
-        if (!replaced.isEmpty() && UsedFeatures.contains(transaction, Feature.ID_CASE)) {
+        if (!replaced.isEmpty() && ReplayRule.ID_CASE.appliesTo(transaction)) {
             replaced.forEach(old -> transaction.remove(CoordinateTables.COORDINATES, CoordinateTables.key(old)));
         }
     }

@@ -19,8 +19,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The stored form of the {@link ClusterVersion}. Each of its names is a system metadata entry, which every release can
- * store.
+ * The stored form of the {@link ClusterVersion}. Each of its names is a system metadata entry.
  *
  * <p>The entries describe this cluster's Raft log and servers, not its data. User snapshots therefore omit them, and a
  * restore keeps the current ones. An entry imported from another cluster would raise the version although older servers
@@ -50,7 +49,7 @@ public final class UsedFeatures {
     }
 
     /** Returns the request that stores a feature's name. */
-    public static SystemMetadataRequest firstUse(Feature feature) {
+    public static SystemMetadataRequest store(Feature feature) {
         return request(SystemMetadataRequest.UPSERT, feature.name());
     }
 

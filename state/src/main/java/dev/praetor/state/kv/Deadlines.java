@@ -1,5 +1,6 @@
 package dev.praetor.state.kv;
 
+import dev.praetor.state.upgrade.ReplayRule;
 import dev.praetor.base.Bytes;
 import dev.praetor.model.feature.Feature;
 import dev.praetor.model.kv.DirEntry;
@@ -89,7 +90,7 @@ public final class Deadlines {
      * replicas would differ.
      */
     static boolean areMaintained(StateReader state) {
-        return ENTRIES.existsIn(state) && UsedFeatures.contains(state, Feature.TTL);
+        return ENTRIES.existsIn(state) && ReplayRule.TTL.appliesTo(state);
     }
 
     private static String name(Bytes key) {

@@ -1,5 +1,6 @@
 package dev.praetor.state.kv;
 
+import dev.praetor.state.upgrade.ReplayRule;
 import dev.praetor.base.Bytes;
 import dev.praetor.model.feature.Feature;
 import dev.praetor.model.kv.DirEntry;
@@ -81,7 +82,7 @@ public final class KeyReads {
      * first use of {@code key-indexes}. If that one undid a write, the prefix's own index is lower.
      */
     public static boolean showsAllChangesAfter(StateReader state, Bytes prefix, @Unsigned long index) {
-        if (!UsedFeatures.contains(state, Feature.KEY_INDEXES)
+        if (!ReplayRule.KEY_INDEXES.appliesTo(state)
                 || KeyIndexes.own(state, Scope.LOCAL, prefix) < index
                 || ReapedPrefixes.index(state, Scope.LOCAL, prefix) > index) {
             return false;

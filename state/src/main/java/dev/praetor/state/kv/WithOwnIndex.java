@@ -1,13 +1,12 @@
 package dev.praetor.state.kv;
 
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.state.Indexed;
 import dev.praetor.state.StateSnapshot;
-import dev.praetor.state.feature.UsedFeatures;
 import dev.praetor.state.interest.Query;
 import dev.praetor.state.table.Interest;
+import dev.praetor.state.upgrade.ReplayRule;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a query without the floors, as Consul's clients expect (docs/internals/key-indexes.md#the-rule). */
@@ -24,9 +23,7 @@ public record WithOwnIndex<T extends @Nullable Object>(KeyQuery<T> query) implem
         }
         @Unsigned long known = options.minQueryIndex();
         boolean knowsRestoredVersion = known > 0 && known < state.floor() && known == query.ownIndex(state);
-        return knowsRestoredVersion || UsedFeatures.contains(state, Feature.KEY_INDEXES)
-                ? new WithOwnIndex<>(query)
-                : query;
+        return knowsRestoredVersion || ReplayRule.KEY_INDEXES.appliesTo(state) ? new WithOwnIndex<>(query) : query;
     }
 
     @Override

@@ -1,12 +1,11 @@
 package dev.praetor.state.lifecycle;
 
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.request.TombstoneRequest;
 import dev.praetor.state.command.CommandHandler;
 import dev.praetor.state.command.CommandRejectedException;
-import dev.praetor.state.feature.UsedFeatures;
 import dev.praetor.state.kv.Tombstones;
 import dev.praetor.state.table.Transaction;
+import dev.praetor.state.upgrade.ReplayRule;
 import org.jspecify.annotations.Nullable;
 
 /** Reaps KV tombstones and the marks of deleted subjects. Returns nothing. */
@@ -17,7 +16,7 @@ public final class ReapTombstones implements CommandHandler<TombstoneRequest> {
         if (!command.op().equals("reap")) {
             throw new CommandRejectedException("Invalid Tombstone operation '" + command.op() + "'");
         }
-        Tombstones.reap(transaction, command.reapIndex(), UsedFeatures.contains(transaction, Feature.KEY_INDEXES));
+        Tombstones.reap(transaction, command.reapIndex(), ReplayRule.KEY_INDEXES.appliesTo(transaction));
         MarkStore.reap(transaction, command.reapIndex());
         return null;
     }

@@ -34,6 +34,7 @@ import dev.praetor.state.snapshot.Restoration;
 import dev.praetor.state.system.SystemStateModule;
 import dev.praetor.state.table.TableVersion;
 import dev.praetor.state.table.Transaction;
+import dev.praetor.state.upgrade.ReplayRule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -246,7 +247,7 @@ public final class StateMachine {
                 ? RestoreRequest.indexesToSkip(index)
                 : RestoreRequest.SKIPPED_INDEXES;
         @Unsigned long next = Math.max(index + skip, clientIndex(raftIndex));
-        if (UsedFeatures.contains(transaction, Feature.KEY_INDEXES)) {
+        if (ReplayRule.KEY_INDEXES.appliesTo(transaction)) {
             transaction.begin(next);
             RestoredKeys.reindex(transaction);
         }
@@ -340,7 +341,7 @@ public final class StateMachine {
         index = lowest;
         floor = lowest;
         List<TableVersion<?>> tables = UsedFeatures.carryOver(transaction, withPreservedTables(restored), index);
-        if (!keepIndexes && UsedFeatures.contains(transaction, Feature.KEY_INDEXES)) {
+        if (!keepIndexes && ReplayRule.KEY_INDEXES.appliesTo(transaction)) {
             tables = Reindexing.apply(transaction, tables, index);
         }
         transaction = new Transaction(tables);

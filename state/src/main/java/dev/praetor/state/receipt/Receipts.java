@@ -2,12 +2,10 @@ package dev.praetor.state.receipt;
 
 import dev.praetor.base.Bytes;
 import dev.praetor.model.feature.ClusterVersion;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.request.Ticket;
 import dev.praetor.model.wire.MsgpackReader;
 import dev.praetor.model.wire.MsgpackWriter;
 import dev.praetor.state.StateSnapshot;
-import dev.praetor.state.feature.UsedFeatures;
 import dev.praetor.state.schema.StateModule;
 import dev.praetor.state.schema.TableDescriptor;
 import dev.praetor.state.table.Index;
@@ -16,6 +14,7 @@ import dev.praetor.state.table.StateReader;
 import dev.praetor.state.table.Table;
 import dev.praetor.state.table.TableEditor;
 import dev.praetor.state.table.Transaction;
+import dev.praetor.state.upgrade.ReplayRule;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
@@ -27,7 +26,7 @@ public final class Receipts {
     /** The most receipts. Like all limits and charges here, it must be the same in every release. */
     public static final int MAX_COUNT = 16_384;
 
-    /** The limit of all large results together, in bytes. Without {@link Feature#RECEIPT_RESULTS}, receipts count too. */
+    /** The limit of all large results together, in bytes. Without {@link ReplayRule#RECEIPT_RESULTS}, receipts count too. */
     public static final int MAX_BYTES = 4 << 20;
 
     /** A receipt without its result, including its place in the tree. */
@@ -132,7 +131,7 @@ public final class Receipts {
         Ledger ledger = ledger(transaction);
         long horizon = ledger.horizon();
         long charged = ledger.charged() + receipt.charge();
-        boolean separateLimits = UsedFeatures.contains(transaction, Feature.RECEIPT_RESULTS);
+        boolean separateLimits = ReplayRule.RECEIPT_RESULTS.appliesTo(transaction);
         while (separateLimits ? receipts.rows().size() > MAX_COUNT : charged > MAX_BYTES) {
             Receipt oldest = Objects.requireNonNull(receipts.rows().first());
             receipts.remove(oldest.key().array(), index);

@@ -5,7 +5,6 @@ import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.acl.ACLTokenBatchSetRequest;
 import dev.praetor.model.catalog.RegisterRequest;
 import dev.praetor.model.coordinate.CoordinateBatch;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.migration.ReplayedWrite;
 import dev.praetor.model.request.DeregisterRequest;
 import dev.praetor.model.request.WriteRequest;
@@ -15,12 +14,12 @@ import dev.praetor.model.txn.TxnResponse;
 import dev.praetor.state.acl.AclTables;
 import dev.praetor.state.catalog.CatalogLimits;
 import dev.praetor.state.command.CommandRejectedException;
-import dev.praetor.state.feature.UsedFeatures;
 import dev.praetor.state.kv.KeyStateModule;
 import dev.praetor.state.kv.Tombstones;
 import dev.praetor.state.modules.MessageType;
 import dev.praetor.state.snapshot.IndexRow;
 import dev.praetor.state.table.Transaction;
+import dev.praetor.state.upgrade.ReplayRule;
 import java.util.List;
 import java.util.Objects;
 
@@ -120,7 +119,7 @@ final class ConsulCommands {
 
     /** Consul's endpoints check the same rules first, so a rejection here is rare, and Praetor has more rules. */
     private void setTokens(ACLTokenBatchSetRequest request) {
-        if (UsedFeatures.contains(transaction, Feature.ID_CASE)
+        if (ReplayRule.ID_CASE.appliesTo(transaction)
                 && Lists.orEmpty(request.tokens()).stream().anyMatch(this::respellsAccessor)) {
             throw new UnknownOutcomeException("ACLTokenSet with an accessor ID in another letter case");
         }

@@ -1,5 +1,6 @@
 package dev.praetor.state.report;
 
+import dev.praetor.state.upgrade.ReplayRule;
 import dev.praetor.base.Bytes;
 import dev.praetor.model.candidate.Canary;
 import dev.praetor.model.candidate.Candidate;
@@ -184,7 +185,7 @@ public final class ReportStateModule {
 
     /** Returns null while a server of release 0.6 may apply the same command, because the rows must be equal. */
     private static @Nullable ReportHistory history(StateReader state, ConfigReport report) {
-        if (!UsedFeatures.contains(state, Feature.CANARIES)) {
+        if (!ReplayRule.CANARIES.appliesTo(state)) {
             return null;
         }
         StoredReport last = state.table(REPORTS).rows().get(key(report));

@@ -1,17 +1,15 @@
 package dev.praetor.state.session;
 
-import dev.praetor.model.feature.Feature;
-import dev.praetor.state.feature.UsedFeatures;
 import dev.praetor.state.table.Names;
 import dev.praetor.state.table.StateReader;
+import dev.praetor.state.upgrade.ReplayRule;
 
 /**
  * How commands treat the letter case of session IDs (semantics.md row 3.7).
  *
  * <p>A session's own ID is generated in lowercase. Consul finds it in any letter case, but a lock or prepared query
  * stores the ID as it was sent, and a release must repeat that spelling. So the leader cannot just convert the ID before
- * it proposes a command. Releases up to 0.5.0 compare exactly, and their log entries must keep their outcome. Commands
- * therefore ignore the case only after the first use of {@link Feature#ID_CASE}, which is itself in the log.
+ * it proposes a command. Commands therefore ignore the case themselves, under {@link ReplayRule#ID_CASE}.
  */
 public final class SessionCase {
 
@@ -20,7 +18,7 @@ public final class SessionCase {
     /** Returns the ID of the session that a command or stored reference means. */
     public static String resolve(StateReader state, String id) {
         String lower = Names.lower(id);
-        return lower.equals(id) || UsedFeatures.contains(state, Feature.ID_CASE) ? lower : id;
+        return lower.equals(id) || ReplayRule.ID_CASE.appliesTo(state) ? lower : id;
     }
 
     /** Returns whether a command finds a session with this ID. */

@@ -6,12 +6,12 @@ import dev.praetor.model.request.RaftIndex;
 import dev.praetor.model.settings.SettingsUpdate;
 import dev.praetor.model.settings.SettingsUpdateCodec;
 import dev.praetor.model.settings.StoredSettings;
-import dev.praetor.state.backup.BackupTable;
 import dev.praetor.state.command.CommandType;
 import dev.praetor.state.schema.StateModule;
 import dev.praetor.state.schema.TableDescriptor;
 import dev.praetor.state.system.SystemMetadata;
 import dev.praetor.state.table.Transaction;
+import dev.praetor.state.upgrade.SharedSchedules;
 import java.util.List;
 import java.util.Objects;
 
@@ -47,7 +47,7 @@ public final class SettingsStateModule {
                     transaction, new SystemMetadataEntry(SettingsTable.EXPORT_KEY, update.export(), indexes));
         }
         // The first update includes this schedule, whose credentials must not outlive a later change.
-        BackupTable.removeShared(transaction);
+        SharedSchedules.remove(transaction);
         return true;
     }
 }

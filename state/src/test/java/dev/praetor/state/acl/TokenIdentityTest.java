@@ -25,7 +25,7 @@ class TokenIdentityTest {
         for (String feature : version.names()) {
             machine.apply(
                     ++index,
-                    new Command(SystemStateModule.SYSTEM_METADATA, UsedFeatures.firstUse(new Feature(feature))));
+                    new Command(SystemStateModule.SYSTEM_METADATA, UsedFeatures.store(new Feature(feature))));
         }
         ACLToken token = new ACLTokenBuilder()
                 .accessorId("a")

@@ -39,7 +39,7 @@ class DatabaseArbiterTest {
     void finishUpgrade() {
         ClusterVersion.V5
                 .names()
-                .forEach(name -> machine.apply(MessageType.SYSTEM_METADATA, UsedFeatures.firstUse(new Feature(name))));
+                .forEach(name -> machine.apply(MessageType.SYSTEM_METADATA, UsedFeatures.store(new Feature(name))));
     }
 
     @Test

@@ -23,7 +23,7 @@ class UsedFeaturesTest {
 
     private static Machine using(String feature) {
         Machine machine = new Machine();
-        machine.apply(MessageType.SYSTEM_METADATA, UsedFeatures.firstUse(new Feature(feature)));
+        machine.apply(MessageType.SYSTEM_METADATA, UsedFeatures.store(new Feature(feature)));
         return machine;
     }
 

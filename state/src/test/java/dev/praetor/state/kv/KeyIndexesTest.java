@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.base.Bytes;
 import dev.praetor.build.SeedSource;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.kv.DirEntryBuilder;
 import dev.praetor.model.kv.KVSRequest;
@@ -21,6 +20,7 @@ import dev.praetor.state.machine.StateMachine;
 import dev.praetor.state.modules.MessageType;
 import dev.praetor.state.system.SystemStateModule;
 import dev.praetor.state.table.Transaction;
+import dev.praetor.state.upgrade.ReplayRule;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +45,7 @@ class KeyIndexesTest {
     }
 
     private void useFeature() {
-        apply(SystemStateModule.SYSTEM_METADATA, UsedFeatures.firstUse(Feature.KEY_INDEXES));
+        apply(SystemStateModule.SYSTEM_METADATA, UsedFeatures.store(ReplayRule.KEY_INDEXES.feature()));
     }
 
     private long write(String operation, String key) {

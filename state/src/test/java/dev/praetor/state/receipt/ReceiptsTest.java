@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.praetor.base.Bytes;
 import dev.praetor.build.SeedSource;
 import dev.praetor.model.feature.ClusterVersion;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.history.Author;
 import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.kv.DirEntryBuilder;
@@ -35,6 +34,7 @@ import dev.praetor.state.modules.StateModules;
 import dev.praetor.state.snapshot.InternalSnapshot;
 import dev.praetor.state.snapshot.StateHasher;
 import dev.praetor.state.system.SystemStateModule;
+import dev.praetor.state.upgrade.ReplayRule;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -140,7 +140,7 @@ class ReceiptsTest {
     }
 
     private void separateTheLimits() {
-        apply(new Command(SystemStateModule.SYSTEM_METADATA, UsedFeatures.firstUse(Feature.RECEIPT_RESULTS)));
+        apply(new Command(SystemStateModule.SYSTEM_METADATA, UsedFeatures.store(ReplayRule.RECEIPT_RESULTS.feature())));
     }
 
     private Command largeTransaction() {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.praetor.build.SeedSource;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.NodeService;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.maintenance.MaintenanceChecks;
 import dev.praetor.model.report.ConfigReport;
 import dev.praetor.model.report.InstanceDrain;
@@ -29,6 +28,7 @@ import dev.praetor.state.snapshot.InternalSnapshot;
 import dev.praetor.state.system.SystemStateModule;
 import dev.praetor.state.table.Change;
 import dev.praetor.state.table.Names;
+import dev.praetor.state.upgrade.ReplayRule;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -276,7 +276,7 @@ final class ReportStateTest {
                 .contains("Reason")
                 .doesNotContain("History", "Candidate", "candidates");
 
-        machine.apply(SystemStateModule.SYSTEM_METADATA, UsedFeatures.firstUse(Feature.CANARIES));
+        machine.apply(SystemStateModule.SYSTEM_METADATA, UsedFeatures.store(ReplayRule.CANARIES.feature()));
         report("n1", "web-1", "shop/", "rejected");
         assertThat(all()).extracting(InstanceReport::rejectedSince).containsExactly(first);
     }

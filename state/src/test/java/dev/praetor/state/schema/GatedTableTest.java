@@ -105,7 +105,7 @@ class GatedTableTest {
 
     @Test
     void restoreFillsATableThatIsInUse() throws IOException {
-        newer.apply(new Command(MessageType.SYSTEM_METADATA, UsedFeatures.firstUse(Widgets.FEATURE)));
+        newer.apply(new Command(MessageType.SYSTEM_METADATA, UsedFeatures.store(Widgets.FEATURE)));
         newer.apply(Widgets.toggle("old"));
         restoreSteps().forEach(newer::apply);
         assertThat(newer.widgets()).isEmpty();

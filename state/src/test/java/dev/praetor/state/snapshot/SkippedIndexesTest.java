@@ -33,8 +33,7 @@ class SkippedIndexesTest {
     private void useVersion(ClusterVersion version) {
         for (String name : version.names()) {
             machine.apply(
-                    ++raftIndex,
-                    new Command(SystemStateModule.SYSTEM_METADATA, UsedFeatures.firstUse(new Feature(name))));
+                    ++raftIndex, new Command(SystemStateModule.SYSTEM_METADATA, UsedFeatures.store(new Feature(name))));
         }
     }
 

@@ -6,17 +6,11 @@ import dev.praetor.agent.config.Settings;
 import dev.praetor.agent.config.key.GossipKeys;
 import dev.praetor.agent.config.key.NodeKeys;
 import dev.praetor.base.go.FileErrors;
-import dev.praetor.base.go.GoAddress;
 import dev.praetor.base.go.GoQuote;
-import dev.praetor.gossip.serf.RejoinHistory;
 import dev.praetor.server.join.NodeClaim;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.nio.file.Path;
-import java.util.Collections;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -28,11 +22,9 @@ import org.slf4j.LoggerFactory;
  * <p>The agent's certificate and ACL token are valid for one name, the <em>enrolled name</em>. The agent uses it, whatever
  * the host name or {@code node_name} says.
  *
- * <p>Releases before 0.8.0 followed those two, so an agent may already be a member under another name. Returning to the
- * enrolled name would rename it again, which deletes its node with its sessions, and gossip rejects a node ID that a
- * failed member still has. Such an agent keeps its name, unless {@code node_name} asks for the enrolled one. Its gossip
- * snapshot is the only local record of that name. The snapshot also lists former members, whose name and address this
- * machine could get later, so only the first start reads it, and {@linkplain #store stores} the result.
+ * <p>An agent that is already a member under {@linkplain FormerName another name} keeps it, unless {@code node_name} asks
+ * for the enrolled one. Returning would rename it again, which deletes its node with its sessions, and gossip rejects a
+ * node ID that a failed member still has.
  */
 public final class EnrolledIdentity implements PreviousIdentity {
 
@@ -60,7 +52,7 @@ public final class EnrolledIdentity implements PreviousIdentity {
         if (!settings.get(GossipKeys.LAN_ENABLED) || (isConfigured(settings) && requested.equals(enrolled))) {
             name = enrolled;
         } else if (name.isEmpty()) {
-            name = requested.equals(enrolled) || hasRunAs(requested, enrolled, settings, network)
+            name = requested.equals(enrolled) || FormerName.hasRunAs(requested, enrolled, settings, network)
                     ? requested
                     : enrolled;
         }
@@ -80,19 +72,6 @@ public final class EnrolledIdentity implements PreviousIdentity {
 
     private static boolean isConfigured(Settings settings) {
         return !settings.get(NodeKeys.NODE_NAME).isBlank();
-    }
-
-    /** A host name can also be another member's name, so it must have been seen at one of this agent's addresses. */
-    private static boolean hasRunAs(String name, String enrolled, Settings settings, NetworkConfig network) {
-        Path snapshot = Path.of(settings.get(NodeKeys.DATA_DIR), "serf", "local.snapshot");
-        Set<String> seenAt = RejoinHistory.addressesOf(name, snapshot);
-        if (isConfigured(settings)) {
-            return !seenAt.isEmpty();
-        }
-        InetSocketAddress own = new InetSocketAddress(
-                GoAddress.of(network.advertise()), network.ports().serfLan());
-        return seenAt.contains(GoAddress.text(own))
-                || !Collections.disjoint(seenAt, RejoinHistory.addressesOf(enrolled, snapshot));
     }
 
     /** Stores the name that an agent has started with. After a failure, the next start derives it again. */

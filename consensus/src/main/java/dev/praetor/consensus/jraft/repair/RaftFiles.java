@@ -15,6 +15,7 @@ import dev.praetor.consensus.jraft.storage.LogDirectory;
 import dev.praetor.consensus.jraft.storage.Mark;
 import dev.praetor.consensus.jraft.storage.MarkFile;
 import dev.praetor.consensus.jraft.storage.MetaFile;
+import dev.praetor.consensus.jraft.storage.OldFiles;
 import dev.praetor.consensus.jraft.storage.Position;
 import dev.praetor.consensus.jraft.storage.PrivateFiles;
 import dev.praetor.consensus.jraft.storage.RecoveryFiles;
@@ -87,7 +88,7 @@ public final class RaftFiles {
         snapshots = new SnapshotDirectory(directory.resolve(SNAPSHOTS), mark::snapshotStored);
         // An operator's request gives up this member's side of a conflict, so it follows a leader of any cluster ID.
         boolean released = pending != null && pending.isManual();
-        boolean fenced = audit.vote.term() == RecoveryFiles.FENCED_TERM;
+        boolean fenced = audit.vote.term() == OldFiles.FENCED_TERM;
         retired = !released && (fenced || Files.exists(directory.resolve(RecoveryFiles.SUPERSEDED)));
         meta = new MetaFile(directory, fenced ? MetaFile.Vote.NONE : audit.vote, fatal);
         identity = new IdentityFile(directory, fatal);

@@ -4,6 +4,7 @@ import dev.praetor.base.file.DurableFile;
 import dev.praetor.consensus.jraft.storage.IdentityFile;
 import dev.praetor.consensus.jraft.storage.MarkFile;
 import dev.praetor.consensus.jraft.storage.MetaFile;
+import dev.praetor.consensus.jraft.storage.OldFiles;
 import dev.praetor.consensus.jraft.storage.RecoveryFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -56,7 +57,7 @@ public final class RepairPlans {
                     + member.directory.resolve(pending.aside()) + "; start the server to finish it" + EXPORT);
         }
         StorageAudit audit = member.audit(false);
-        if (audit.vote.term() == RecoveryFiles.FENCED_TERM) {
+        if (audit.vote.term() == OldFiles.FENCED_TERM) {
             throw new IOException("a recovered cluster has barred this server from all elections" + EXPORT);
         }
         if (pending != null && pending.isManual()) {

@@ -21,9 +21,6 @@ public final class RecoveryFiles {
     public static final String NAME = "recovery";
     public static final String SUPERSEDED = "superseded";
 
-    /** The term of a lost server that a recovered cluster of 0.3.0 to 0.8.0 has fenced. No election can follow it. */
-    public static final long FENCED_TERM = Long.MAX_VALUE;
-
     private static final Pattern FORMAT = Pattern.compile(
             "cluster=(\\S{36})\nleader=(\\S+)\nsurvivors=(\\S+)\nlast_index=([0-9]{1,18})\ncomplete=(true|false)\n");
 

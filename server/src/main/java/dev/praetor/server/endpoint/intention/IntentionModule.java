@@ -6,6 +6,7 @@ import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.module.ModuleRegistry;
 import dev.praetor.server.module.ServerContext;
 import dev.praetor.server.module.ServerModule;
+import dev.praetor.server.upgrade.LegacyIntentionConversion;
 import dev.praetor.server.watch.Watches;
 import java.util.UUID;
 

@@ -1,4 +1,4 @@
-package dev.praetor.server.endpoint.intention;
+package dev.praetor.server.upgrade;
 
 import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.Consensus;
@@ -26,10 +26,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Converts the legacy intentions that an earlier release restored without converting them. Secondary datacenters
+ * Converts the legacy intentions that a release before 0.5.0 restored without converting them. Secondary datacenters
  * replicate the result. State is owned by the leader's executor.
  */
-final class LegacyIntentionConversion implements LeaderTask {
+public final class LegacyIntentionConversion implements LeaderTask {
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.connect");
     private static final Duration RETRY_DELAY = Duration.ofSeconds(5);
 
@@ -38,7 +38,7 @@ final class LegacyIntentionConversion implements LeaderTask {
     private final TaskSchedule schedule;
     private long term;
 
-    LegacyIntentionConversion(Consensus consensus, Failures failures, Timers timers, Executor executor) {
+    public LegacyIntentionConversion(Consensus consensus, Failures failures, Timers timers, Executor executor) {
         this.failures = failures;
         this.consensus = consensus;
         this.schedule = new TaskSchedule(timers, executor);
