@@ -40,7 +40,7 @@ public record Build(String version, String commit, String date, boolean runsAsCo
         return runsAsConsul || date.isEmpty() ? Version.BUILD_DATE : date;
     }
 
-    /** For example {@code 0.5.0 (commit 1a2b3c4d)}. */
+    /** For example {@code 1.2.0 (commit 1a2b3c4d)}. */
     public String label() {
         return version + " (commit " + commit + ")";
     }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes commands as Raft log entries in Consul's format: a type byte followed by the msgpack request (wire-rpc.md
- * section 3.1). The command's stamp follows the request, where earlier releases ignore it.
+ * section 3.1). The command's stamp follows the request.
  */
 public final class CommandCodec {
 

@@ -36,7 +36,7 @@ public final class ConnectCaMethods {
             DCSpecificRequestCodec.INSTANCE,
             IndexedCARootsCodec.INSTANCE);
 
-    /** Like {@link #ROOTS}, but returns no roots if the CA is unused. Consul and releases before 0.7.0 lack it. */
+    /** Like {@link #ROOTS}, but returns no roots if the CA is unused. Consul lacks it. */
     public static final Method<DCSpecificRequest, IndexedCARoots> STORED_ROOTS = new Method<>(
             "Praetor.StoredRoots",
             PermissionRules.none(),

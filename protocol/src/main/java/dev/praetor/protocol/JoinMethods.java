@@ -59,7 +59,7 @@ public final class JoinMethods {
             NodeProofCodec.INSTANCE,
             Codecs.STRING);
 
-    /** Revokes a node for {@code force-leave -prune}, and returns whether it was enrolled. Release 30ddcf6 lacks it. */
+    /** Revokes a node for {@code force-leave -prune}, and returns whether it was enrolled. */
     public static final Method<RemoveRequest, Boolean> REMOVE = new Method<>(
             "Join.Remove",
             PermissionRules.of(PermissionRule.require(Resource.OPERATOR, Access.WRITE)),

@@ -16,7 +16,7 @@ import java.util.Map;
 
 /**
  * {@code PUT /v1/praetor/settings/adopt}: reloads a server, and makes the cluster use its files. This is not a parameter
- * of {@code /v1/agent/reload}, because Consul and older agents would ignore that and report success.
+ * of {@code /v1/agent/reload}, because Consul would ignore that and report success.
  */
 record AdoptEndpoint(AgentContext agent) {
 

@@ -63,7 +63,7 @@ final class PlannedRestart {
         this.certificates = certificates;
     }
 
-    /** This is not a parameter of {@code agent/leave}, because an older agent would ignore it and leave. */
+    /** This is not a parameter of {@code agent/leave}, because Consul would ignore it and leave. */
     void register(AclGuard guard) {
         agent.routes
                 .put("/v1/praetor/restart", "Shut down for a planned restart, without leaving")

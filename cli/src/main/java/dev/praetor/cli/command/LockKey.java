@@ -13,7 +13,7 @@ public final class LockKey {
     private LockKey() {}
 
     /**
-     * Returns whether a KV entry is a lock. A manual release clears the flags, and Java clients before 0.8 set none, so
+     * Returns whether a KV entry is a lock. A manual release clears the flags, and some clients set none, so
      * an empty key that a session has acquired is a lock too.
      */
     public static boolean matches(Map<String, @Nullable Object> entry) {

@@ -27,7 +27,7 @@ public final class ConsulData {
 
     /**
      * Rejects the start of a new member next to Consul's Raft state. A member that already has its own data only logs a
-     * warning, because earlier releases allowed it to start there.
+     * warning, because it may have run there before.
      *
      * @param isNew whether the member has neither a log nor a snapshot
      */

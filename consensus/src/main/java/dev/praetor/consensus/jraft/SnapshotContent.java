@@ -21,7 +21,7 @@ import java.util.Map;
 
 /**
  * The body of a {@link SnapshotFile}: a magic number, a version, the chunks of any incomplete command, the state and the
- * remaining lock delays. Releases before 0.7.0 write no lock delays, and stop reading before them.
+ * remaining lock delays, which may be missing.
  */
 record SnapshotContent(StateSnapshot state, PartialCommand partial, Map<Bytes, Duration> lockDelays)
         implements SnapshotFile.Body {

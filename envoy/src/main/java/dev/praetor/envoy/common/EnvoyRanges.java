@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Fits a user's values into the ranges that Envoy accepts. Config entries allow more, and one value out of range would
  * make Envoy reject a whole resource. Builders correct such values instead of failing, because the entry may have been
- * stored by Consul or an earlier release. A null result leaves the field to Envoy's default.
+ * restored from a snapshot. A null result leaves the field to Envoy's default.
  */
 public final class EnvoyRanges {
 

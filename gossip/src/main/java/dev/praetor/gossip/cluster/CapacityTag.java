@@ -48,7 +48,7 @@ public final class CapacityTag {
         return marked;
     }
 
-    /** Returns a member's capacity in bytes, or {@link Long#MAX_VALUE} if it reports none, as earlier releases do. */
+    /** Returns a member's capacity in bytes, or {@link Long#MAX_VALUE} if it reports none, as Consul does. */
     public static long of(Member member) {
         return parse(member.tag(TAG));
     }

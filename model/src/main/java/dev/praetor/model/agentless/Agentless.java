@@ -42,8 +42,7 @@ public final class Agentless {
     }
 
     /**
-     * Returns the error if a new check definition is too large. Stored definitions are exempt, because earlier releases
-     * had no limit.
+     * Returns the error if a new check definition is too large. Stored definitions are exempt.
      */
     public static @Nullable String sizeViolation(OwnedCheck check) {
         int bytes = check.definition().getBytes(StandardCharsets.UTF_8).length;

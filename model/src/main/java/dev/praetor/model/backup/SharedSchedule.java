@@ -3,7 +3,7 @@ package dev.praetor.model.backup;
 import dev.praetor.model.wire.GoStruct;
 
 /**
- * A server's snapshot schedule, as 0.4.0 stores it for the servers without their own.
+ * A server's snapshot schedule, as stored outside the cluster settings.
  *
  * @param server the node ID of the server whose configuration has the schedule
  * @param settings its {@code snapshot_agent} block as JSON, with any storage credentials; empty for no schedule

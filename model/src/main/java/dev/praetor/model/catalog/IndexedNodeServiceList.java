@@ -13,8 +13,7 @@ import org.jspecify.annotations.Nullable;
  * A response listing the services of a node.
  *
  * @param removals the registrations that the node's agent should remove locally, or {@code null}
- * @param maintenance the orders that wait for the node's agent, or {@code null}. They have their own field, because
- *     older agents would take an entry in {@code removals} for a deregistration
+ * @param maintenance the orders that wait for the node's agent, or {@code null}.
  * @param hidden the entries that ACLs hide from the node's agent; {@code null} if there are none, or the server does not say
  */
 @GoStruct("IndexedNodeServiceList")

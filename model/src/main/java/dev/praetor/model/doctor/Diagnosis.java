@@ -52,7 +52,7 @@ public final class Diagnosis {
 
     private static Finding combine(List<Finding> ofOneCheck) {
         Finding worst = ofOneCheck.getFirst();
-        // The findings of early releases name no problem, and may repeat the agent's in other words.
+        // A passing finding names no problem, and may repeat the agent's in other words.
         if (Lists.orEmpty(worst.problems()).isEmpty()) {
             return worst;
         }

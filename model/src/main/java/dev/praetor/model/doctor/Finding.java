@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param level {@code ok}, {@code warn} or {@code fail}
  * @param fix a command or setting; empty if the level is {@code ok}
- * @param problems the {@link Problem#code codes} of what {@code doctor} found; null if the level is {@code ok}, for
- *     {@code migrate check}, and from servers before 0.5.0
+ * @param problems the {@link Problem#code codes} of what {@code doctor} found; null if the level is {@code ok}, and for
+ *     {@code migrate check}
  */
 @GoStruct("Finding")
 public record Finding(

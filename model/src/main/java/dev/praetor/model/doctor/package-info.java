@@ -12,7 +12,7 @@
  * <ol>
  *   <li>A check returns an {@link Observation}: what it saw, and which {@link Problem} that is. It gives no advice.
  *   <li>{@link Advice} chooses the fix from the {@link Situation}, which includes the other problems. The server does
- *       this for its own checks, because agents of earlier releases print its findings as they are.
+ *       this for its own checks.
  *   <li>On the agent, {@link Diagnosis} omits each problem whose declared cause is present, and orders the rest.
  * </ol>
  *

@@ -16,7 +16,7 @@ public final class ErrorMessages {
 
     public static final String RECORDED_REJECTION = "The write was rejected: ";
 
-    /** Consul's agents and older releases must read this as a rejection, or their down policy could revive a deleted token. */
+    /** Consul's agents must read this as a rejection, or their down policy could revive a deleted token. */
     public static final String TOKEN_UNVERIFIED =
             "ACL not found locally, and the leader cannot verify the token; try again";
 

@@ -33,8 +33,7 @@ final class RegexpBounds {
     private static final int FOLDED_PER_STATE = 256;
 
     /**
-     * RE2/J cannot fold these historic Cyrillic letters, because its tables predate them. Accepting them would also let
-     * prepared query templates into the log that servers before 0.8.0 cannot compile.
+     * RE2/J cannot fold these historic Cyrillic letters, because its tables predate them.
      */
     private static final int FIRST_UNFOLDABLE = 0x1c80;
 

@@ -79,7 +79,7 @@ public record Author(String cause, String accessorId, String description, String
         return in.hasRemaining() ? new Author(cause, accessorId, description, address, in.string(), message) : this;
     }
 
-    /** Writes the message, if any. It must be the last value of a log entry or record, where earlier releases ignore it. */
+    /** Writes the message, if any. It must be the last value of a log entry or record. */
     public void writeMessage(MsgpackWriter out) {
         if (!message.isEmpty()) {
             out.string(message);

@@ -19,7 +19,7 @@ public enum HistoryKind {
     RESTORE("restore"),
     /** A leader election. It changes no data, so it is listed only on request. */
     LEADER("leader"),
-    /** The start or end of a candidate. It changes no stored data. Releases before 0.8.0 cannot decode it. */
+    /** The start or end of a candidate. It changes no stored data. */
     TRIAL("trial");
 
     private static final List<HistoryKind> ALL = List.of(values());

@@ -13,7 +13,7 @@ import java.util.Arrays;
  *
  * @param prefix empty, or ends with a slash
  * @param checked whether the request fails if a key under the prefix changed after {@code cas}
- * @param ownKeys limits that condition to the keys in {@code changes}. Release 0.6 ignores it, which is only stricter
+ * @param ownKeys limits that condition to the keys in {@code changes}
  * @param rejectTtl whether the request fails if it would change a key that has a TTL, which no later sync could restore
  * @param message stored with the history records
  */
@@ -32,7 +32,7 @@ public record SyncRequest(
 
     public static final String PATH = "/v1/praetor/sync";
 
-    /** A dry run has its own route and method, because older releases would ignore a parameter and write. */
+    /** A dry run has its own route and method, so that a lost parameter cannot make it write. */
     public static final String CHECK_PATH = "/v1/praetor/sync-check";
 
     /** Small, because every history record of the sync repeats the message. */

@@ -34,7 +34,7 @@ public record ServiceVirtualIp(
     public static final String TAGGED_IPV6_ADDRESS = "consul-virtual-ipv6";
 
     /**
-     * The service tag with which a request for a virtual IP prefers {@link #ipv6}. Consul and older servers ignore it.
+     * The service tag with which a request for a virtual IP prefers {@link #ipv6}. Consul ignores it.
      */
     public static final String PREFER_IPV6 = "ipv6";
 

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param term Consul's Raft term
  * @param pauseMs the duration of the last write pause
  * @param index the position in Consul's log at which the state was copied
- * @param check the last takeover's final check; null if Consul is in charge, or an earlier release took over
+ * @param check the last takeover's final check; null if Consul is in charge, or none was stored
  */
 @GoStruct("MigrationRecord")
 public record MigrationRecord(

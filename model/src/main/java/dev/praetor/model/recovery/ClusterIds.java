@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
  * Generations of a Raft cluster. Pure.
  *
  * <p>A new cluster has a UUID as its ID, and generation 0. A recovery keeps the first half of the ID and replaces the
- * rest with the generation and a unique suffix: {@code 8f14e45f-ceea-367a-g000001-5a36dedd4}. The length is unchanged,
- * so earlier releases store and compare such IDs too, and reject Raft messages from other generations. The suffix
+ * rest with the generation and a unique suffix: {@code 8f14e45f-ceea-367a-g000001-5a36dedd4}. The length is unchanged.
+ * Members reject Raft messages from other generations. The suffix
  * begins with {@code 000} after {@code peers.json}, because a server that joins later knows nothing else about the recovery.
  */
 public final class ClusterIds {
@@ -37,7 +37,7 @@ public final class ClusterIds {
         return recovered.matches() ? Integer.parseInt(recovered.group(1)) : 0;
     }
 
-    /** Returns whether {@code peers.json} began this generation. One in 4,096 random IDs from before 0.7.0 looks so too. */
+    /** Returns whether {@code peers.json} began this generation. One in 4,096 older, fully random suffixes looks so too. */
     public static boolean isForced(String id) {
         Matcher recovered = RECOVERED.matcher(id);
         return recovered.matches() && Long.parseLong(recovered.group(2), 16) < 1L << FORCED_SUFFIX_BITS;

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A row of the reports table.
  *
- * @param history includes this report; null if it was stored while a server could still run release 0.6
+ * @param history includes this report; null in a row that was stored without one
  */
 @GoStruct("StoredReport")
 public record StoredReport(

@@ -34,8 +34,7 @@ public record RestoreRequest(
     public static final Bytes KEEP_INDEXES = Bytes.of("keep-indexes");
 
     /**
-     * Marks a recovery from lost quorum: keeps the data and skips {@linkplain #indexesToSkip indexes}. Releases before 0.4.0
-     * lack this step, so they can receive its result only as part of a Raft snapshot.
+     * Marks a recovery from lost quorum: keeps the data and skips {@linkplain #indexesToSkip indexes}.
      */
     public static final RestoreRequest RECOVERY = new RestoreRequest("", "recovery", 0, null);
 

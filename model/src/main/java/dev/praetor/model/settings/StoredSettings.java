@@ -11,9 +11,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The settings that a cluster owns.
  *
- * <p>A {@link Removal} is stored among the values, under a name that no setting has. A new field would not work: 0.5.0
- * would drop it, and servers would then disagree on whether a {@link SettingsUpdate} is outdated. That release keeps and
- * ignores unknown names. It can set a value without deleting its removal, so a value takes precedence.
+ * <p>A {@link Removal} is stored among the values, under a name that no setting has. A stored row may have both
+ * a value and its removal; the value takes precedence.
  *
  * @param settings the JSON values that apply and the removals, by setting name; may contain credentials
  * @param servers the last known file of each server, by which the leader recognizes an edit
@@ -27,7 +26,7 @@ public record StoredSettings(
 
     public static final StoredSettings NONE = new StoredSettings(Map.of(), List.of());
 
-    /** The dot puts a removal in its setting's block, so that a restore by 0.5.0 also skips that block. */
+    /** The dot puts a removal in its setting's block, so that a restore skips it with that block. */
     private static final String REMOVAL_SUFFIX = ".(removed)";
 
     public StoredSettings {

@@ -127,7 +127,7 @@ public final class KeyRuleGate {
                         + " bytes; try again later"));
     }
 
-    /** Starts like the store's own error, so that agents of earlier releases also respond with 507. */
+    /** Starts like the store's own error, so that agents respond with 507. */
     private static Reply<Submission> reject(PrefixLedger.Full full) {
         return Reply.of(new Submission.NotAccepted(
                 ErrorCode.STORE_FULL,

@@ -256,7 +256,7 @@ public final class StoreQuota {
 
     /**
      * Whether a restore that fits in this server's heap also fits on the other voters. It may not on a smaller one, or
-     * on an earlier release, which reports no capacity and copies even the unchanged rows.
+     * on one that reports no capacity.
      */
     boolean votersRestoreAlike() {
         long similar = CapacityTag.LOCAL - CapacityTag.LOCAL / SIMILAR_DIVISOR;

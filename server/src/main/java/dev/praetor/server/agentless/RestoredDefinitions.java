@@ -20,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Removes the restored definitions of checks that were deleted by Consul or an earlier release, which do not know about
+ * Removes the restored definitions of checks that were deleted by Consul, which does not know about
  * definitions. Owned by the leader's executor.
  */
 public final class RestoredDefinitions implements LeaderTask {

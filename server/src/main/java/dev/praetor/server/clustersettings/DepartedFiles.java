@@ -13,8 +13,7 @@ import java.util.TreeMap;
  * Replaces the values in a departed server's file with digests, which are enough to recognize an edit. Otherwise, the
  * state would keep old credentials that no operator can edit away. Pure.
  *
- * <p>A file stays as it is while it has a current value. Release 0.5.0 keeps exactly those files, and would take a digest
- * for an edit.
+ * <p>A file stays as it is while it has a current value.
  */
 final class DepartedFiles {
 

@@ -1,13 +1,12 @@
 package dev.praetor.server.clustersettings;
 
-import dev.praetor.state.upgrade.SharedSchedules;
 import dev.praetor.model.backup.SharedSchedule;
 import dev.praetor.model.settings.SettingsFile;
 import dev.praetor.model.settings.SettingsUpdate;
 import dev.praetor.model.settings.StoredSettings;
-import dev.praetor.state.backup.BackupTable;
 import dev.praetor.state.settings.SettingsTable;
 import dev.praetor.state.table.StateReader;
+import dev.praetor.state.upgrade.SharedSchedules;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -19,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * The parts of the replicated state that determine the cluster's settings. Immutable.
  *
  * @param stored null until the first settings are stored
- * @param schedule the snapshot schedule that 0.4.0 has stored, if any
+ * @param schedule a snapshot schedule that has yet to move into the settings
  * @param export differs from the stored settings only after a restore
  */
 record SettingsState(

@@ -217,7 +217,7 @@ public final class FlapDamper extends ForwardingConsensus {
     private void inheritHolds() {
         StateSnapshot state = snapshot();
         HeldReports.keys(state).forEach(table::addVoid);
-        // Earlier releases stored no reports.
+        // A stored hold may lack its report.
         new ListChecksInState(HealthCheck.CRITICAL, Map.of())
                 .run(state).value().stream()
                         .filter(DampedWrite::isHeldRow)

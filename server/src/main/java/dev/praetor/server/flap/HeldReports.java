@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * blocking query on each flap, which is what damping prevents.
  *
  * <p>{@code INDEX} is the row's modify index. It voids the entry once the row is written by a leader that does not
- * maintain the entries, such as one of an earlier release.
+ * maintain the entries.
  */
 final class HeldReports {
 

@@ -10,14 +10,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * The enrollment that a certificate names in its URIs.
  *
- * @param index a state index at which the node was already enrolled; absent in certificates from earlier releases
+ * @param index a state index at which the node was already enrolled; absent if the certificate lacks it
  */
 public record NodeClaim(String name, String id, OptionalLong index) {
     private static final String NODE_URI = "praetor://node/";
     private static final String INDEX_URI = "praetor://enrolled-at/";
     private static final Pattern INDEX = Pattern.compile(INDEX_URI + "([0-9]{1,18})");
 
-    /** Returns the URIs for a node's certificate. Earlier releases read only the first. */
+    /** Returns the URIs for a node's certificate. */
     static List<String> uris(EnrolledNode node) {
         return List.of(NODE_URI + node.name() + "/" + node.id(), INDEX_URI + node.modifyIndex());
     }

@@ -206,7 +206,7 @@ final class Manifest {
         sections.forEach(section -> section.write(out));
         write(erasures, out);
         write(exclusions, out);
-        // Releases before 0.4.0 did not write the rest.
+        // A stored manifest may end here.
         out.int64(millis);
         steps.write(out);
         // Only a cluster that can no longer be downgraded erases anything but keys.

@@ -10,7 +10,7 @@ import java.util.Map;
 
 /**
  * Which keys fill a segment. It is measured by reading the segment and never stored, so it is also available for
- * records that an earlier release wrote or a peer sent.
+ * records that a peer sent.
  *
  * @param total all records, whose size is below the segment's if values were erased
  * @param keys lower bounds for the keys that take a noticeable part of a full segment

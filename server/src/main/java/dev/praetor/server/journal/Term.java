@@ -25,7 +25,7 @@ record Term(Bytes key, boolean exact) {
     /** Trials are rare and have many names, so they share one term. */
     static final Term TRIALS = of(HistoryKind.TRIAL.code(), Bytes.EMPTY, true);
 
-    /** The starts and ends of drains, which are few among the records of checks. Blocks from before 0.9.0 lack it. */
+    /** The starts and ends of drains, which are few among the records of checks. Stored blocks may lack it. */
     static final Term MAINTENANCE = of(DRAIN, Bytes.EMPTY, true);
 
     static Term name(HistoryKind kind, NameFilter names) {

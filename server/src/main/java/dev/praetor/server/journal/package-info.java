@@ -89,10 +89,9 @@
  * <h2>Trials</h2>
  *
  * <p>A trial's records have the kind code 12, the candidate's ID as their subject, and a msgpack {@code TrialSummary}
- * as each version. They are in the catalog's section, under one shared {@link Term}. Releases before 0.8.0 fail on an
- * unknown kind, so no journal has one below cluster version 4. Older client agents may remain
- * after that, so a list includes trials only if its request asks for them. A new cause needs neither precaution, because
- * causes are strings.
+ * as each version. They are in the catalog's section, under one shared {@link Term}. A list includes
+ * trials only if its request asks for them. A new kind needs a cluster version, because a server fails on an unknown
+ * one. A new cause does not, because causes are strings.
  *
  * <h2>Threads</h2>
  *

@@ -1,17 +1,15 @@
 package dev.praetor.state.agentless;
 
-import dev.praetor.state.upgrade.ReplayRule;
 import dev.praetor.model.agentless.Agentless;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.operator.SystemMetadataEntry;
 import dev.praetor.model.request.RaftIndex;
 import dev.praetor.state.ChangeSet;
-import dev.praetor.state.feature.UsedFeatures;
 import dev.praetor.state.kept.KeptTables;
 import dev.praetor.state.system.SystemMetadata;
 import dev.praetor.state.table.Names;
 import dev.praetor.state.table.StateReader;
 import dev.praetor.state.table.Transaction;
+import dev.praetor.state.upgrade.ReplayRule;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -63,11 +61,7 @@ public final class CheckDefinitions {
         }
     }
 
-    /**
-     * Removes a check's definition, if it has one. Does nothing until the feature is in use. Before that, a restore may
-     * have brought definitions into a cluster with older servers, which would leave them untouched, and the replicas
-     * would differ.
-     */
+    /** Removes a check's definition, if it has one. */
     public static void remove(Transaction transaction, String node, String checkId) {
         if (Agentless.isNode(node) && ReplayRule.AGENTLESS.appliesTo(transaction)) {
             SystemMetadata.remove(transaction, key(checkId));

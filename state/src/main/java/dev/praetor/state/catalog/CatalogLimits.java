@@ -43,8 +43,8 @@ public final class CatalogLimits {
     }
 
     /**
-     * Checks a request before it is proposed, and again when it is applied because an earlier version may have proposed
-     * it. Requests that write no checks always pass.
+     * Checks a request before it is proposed, and again when it is applied because a stored log may have
+     * any request. Requests that write no checks always pass.
      *
      * @return the number of characters that the request copies
      * @throws CommandRejectedException when it exceeds the limit

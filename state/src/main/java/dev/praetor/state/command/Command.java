@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * caller's token.
  *
  * @param type determines the request's record type
- * @param stamp the time and author; null in entries of earlier releases
+ * @param stamp the time and author; null in an entry that was stored without one
  */
 public record Command(
         CommandType type, Record request, @Nullable Stamp stamp) {

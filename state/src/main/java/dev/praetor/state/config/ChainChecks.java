@@ -1,16 +1,14 @@
 package dev.praetor.state.config;
 
-import dev.praetor.state.upgrade.ReplayRule;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.model.chain.ChainCompiler;
 import dev.praetor.model.chain.ChainException;
 import dev.praetor.model.chain.LegacyChainGraph;
 import dev.praetor.model.config.EntryLookup;
 import dev.praetor.model.config.entry.ConfigEntry;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.state.command.CommandRejectedException;
-import dev.praetor.state.feature.UsedFeatures;
 import dev.praetor.state.table.StateReader;
+import dev.praetor.state.upgrade.ReplayRule;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,8 +16,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Validates the discovery chains that a write results in, each at most once. The rules are those of compilation from
- * the first use of {@link Feature#CHAIN_RULES}, which is itself in the log, so all servers switch at the same entry.
+ * Validates the discovery chains that a write results in, each at most once. The rules are those of compilation once
+ * {@link ReplayRule#CHAIN_RULES} applies. Its name is in the log, so all servers switch at the same entry.
  */
 final class ChainChecks {
 
@@ -76,7 +74,7 @@ final class ChainChecks {
         try {
             return ChainCompiler.validate(entries, service);
         } catch (ChainException invalid) {
-            // A broken chain that an earlier release accepted must not start to block writes, such as proxy-defaults.
+            // A stored chain that only LegacyChainGraph accepts must not start to block writes, such as proxy-defaults.
             if (!passes(() -> ChainCompiler.validate(before, service))
                     && passes(() -> LegacyChainGraph.validate(before, service))) {
                 return LegacyChainGraph.validate(entries, service);

@@ -13,8 +13,7 @@ import java.util.List;
 public final class FederationStateModule {
 
     /**
-     * Writes or deletes a federation state. Returns {@code true}. The first release skips it, which is safe because
-     * that release does not expose federation states.
+     * Writes or deletes a federation state. Returns {@code true}.
      */
     public static final CommandType FEDERATION_STATE = CommandType.of(
                     "FEDERATION_STATE",

@@ -8,7 +8,7 @@ import dev.praetor.model.wire.Unsigned;
  * When a key expires.
  *
  * @param millis in milliseconds since 1970
- * @param modifyIndex the only version of the key that expires. Consul and earlier releases change keys without updating
+ * @param modifyIndex the only version of the key that expires. Consul changes keys without updating
  *     their deadlines
  */
 public record Deadline(Bytes key, long millis, @Unsigned long modifyIndex) {

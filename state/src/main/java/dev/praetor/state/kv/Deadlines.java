@@ -1,19 +1,17 @@
 package dev.praetor.state.kv;
 
-import dev.praetor.state.upgrade.ReplayRule;
 import dev.praetor.base.Bytes;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.operator.SystemMetadataEntry;
 import dev.praetor.model.request.RaftIndex;
 import dev.praetor.state.ChangeSet;
 import dev.praetor.state.CommandChanges;
-import dev.praetor.state.feature.UsedFeatures;
 import dev.praetor.state.kept.KeptRecord;
 import dev.praetor.state.kept.KeptTables;
 import dev.praetor.state.system.SystemMetadata;
 import dev.praetor.state.table.StateReader;
 import dev.praetor.state.table.Transaction;
+import dev.praetor.state.upgrade.ReplayRule;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -84,11 +82,7 @@ public final class Deadlines {
         SystemMetadata.remove(transaction, name(key));
     }
 
-    /**
-     * Returns whether ordinary writes must update deadlines. They do so only once the feature is in use. Before that, a
-     * restore may have brought deadlines into a cluster with older servers, which would leave them untouched, and the
-     * replicas would differ.
-     */
+    /** Returns whether ordinary writes must update deadlines. */
     static boolean areMaintained(StateReader state) {
         return ENTRIES.existsIn(state) && ReplayRule.TTL.appliesTo(state);
     }

@@ -1,16 +1,14 @@
 package dev.praetor.state.kv;
 
-import dev.praetor.state.upgrade.ReplayRule;
 import dev.praetor.base.Bytes;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.state.StateSnapshot;
-import dev.praetor.state.feature.UsedFeatures;
 import dev.praetor.state.system.Counters;
 import dev.praetor.state.table.Scope;
 import dev.praetor.state.table.StateReader;
 import dev.praetor.state.tree.Cursor;
+import dev.praetor.state.upgrade.ReplayRule;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -78,8 +76,8 @@ public final class KeyReads {
 
     /**
      * Returns whether the keys and tombstones under a prefix show all its changes after an index, even one below a floor.
-     * A key that is no newer than the index proves that there was no restore since, unless the restore came before the
-     * first use of {@code key-indexes}. If that one undid a write, the prefix's own index is lower.
+     * A key that is no newer than the index proves that there was no restore since, unless the restore came before
+     * {@link ReplayRule#KEY_INDEXES} applied. If that one undid a write, the prefix's own index is lower.
      */
     public static boolean showsAllChangesAfter(StateReader state, Bytes prefix, @Unsigned long index) {
         if (!ReplayRule.KEY_INDEXES.appliesTo(state)

@@ -33,7 +33,7 @@ public final class AgentlessCommands {
             AgentlessCommands::register,
             "fsm.register");
 
-    /** Removes definitions whose checks Consul or an earlier release has deleted. Returns nothing. */
+    /** Removes definitions whose checks Consul has deleted. Returns nothing. */
     public static final CommandType PRUNE = CommandType.of(
             "AGENTLESS_PRUNE",
             102,

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Adds terminating gateways to the mesh endpoints of their services. Commands do so only once virtual IPs are enabled,
- * when all servers are known to support it; before that, older servers would compute a different state. A change to a
+ * so that the log entries before that keep their outcome. A change to a
  * gateway then raises the marks of its services, so a query for a service need not watch the gateways.
  */
 public final class TerminatingGateways {

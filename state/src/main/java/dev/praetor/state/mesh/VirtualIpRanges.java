@@ -113,7 +113,7 @@ record VirtualIpRanges(StateReader state, VirtualIpRange ipv4, VirtualIpRange ip
                 + "; set a larger range, or remove unused services and their config entries";
     }
 
-    /** Stops counting at the limit. A default range counts as unlimited, as it does for older servers. */
+    /** Stops counting at the limit. A default range counts as unlimited. */
     private int countFree(VirtualIpRange range, Index<ServiceVirtualIp> index, int limit) {
         if (range.equals(VirtualIpRange.DEFAULT_IPV4) || range.equals(VirtualIpRange.DEFAULT_IPV6)) {
             return limit;

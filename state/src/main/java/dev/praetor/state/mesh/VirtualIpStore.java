@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Assigns and releases virtual IPs within a transaction (semantics.md 4.7 and 12.10). It changes nothing until virtual
- * IPs are enabled, because older servers would not assign them and the replicas would differ. Runs on the apply thread.
+ * IPs are enabled, so that the log entries before that keep their outcome. Runs on the apply thread.
  */
 public final class VirtualIpStore {
 

@@ -55,7 +55,7 @@ public final class QueryStore {
 
     /**
      * The leader rejects a template that exceeds a limit before it proposes it. One that is in the log anyway was
-     * accepted by an earlier version, and other servers may have stored it. It is stored here too, so that the replicas
+     * committed without that limit, and other servers may have stored it. It is stored here too, so that the replicas
      * stay equal; executing it reports the limit.
      */
     private static void requireWellFormed(PreparedQuery template) {

@@ -36,8 +36,7 @@
  * inversely proportional to its size, and the earliest is dropped first. Age alone would let a burst of large results
  * displace the small ones, and size alone would let old results displace every new one that is larger.
  *
- * <p>Until the feature {@code receipt-results} is in use, receipts and results share that limit and are dropped
- * together. Logs and servers of 0.6.0 depend on that rule.
+ * <p>Before {@code ReplayRule.RECEIPT_RESULTS} applies, receipts and results share that limit and are dropped together.
  *
  * <h2>The leader</h2>
  *

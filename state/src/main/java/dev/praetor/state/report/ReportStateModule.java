@@ -1,12 +1,10 @@
 package dev.praetor.state.report;
 
-import dev.praetor.state.upgrade.ReplayRule;
 import dev.praetor.base.Bytes;
 import dev.praetor.model.candidate.Canary;
 import dev.praetor.model.candidate.Candidate;
 import dev.praetor.model.candidate.StoredCandidate;
 import dev.praetor.model.feature.ClusterVersion;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.report.ConfigReport;
 import dev.praetor.model.report.ReportHistory;
 import dev.praetor.model.report.ReportWrite;
@@ -17,7 +15,6 @@ import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.catalog.CatalogTables;
 import dev.praetor.state.catalog.ServiceInstance;
 import dev.praetor.state.command.CommandType;
-import dev.praetor.state.feature.UsedFeatures;
 import dev.praetor.state.kv.Candidates;
 import dev.praetor.state.schema.StateModule;
 import dev.praetor.state.schema.TableDescriptor;
@@ -29,6 +26,7 @@ import dev.praetor.state.table.Table;
 import dev.praetor.state.table.Transaction;
 import dev.praetor.state.tree.Cursor;
 import dev.praetor.state.tree.OrderedTree;
+import dev.praetor.state.upgrade.ReplayRule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -183,7 +181,7 @@ public final class ReportStateModule {
                         && Candidates.hasCanary(candidate, new Canary(report.node(), report.serviceId())));
     }
 
-    /** Returns null while a server of release 0.6 may apply the same command, because the rows must be equal. */
+    /** Returns the history that includes a report, or null if the log stores none yet. */
     private static @Nullable ReportHistory history(StateReader state, ConfigReport report) {
         if (!ReplayRule.CANARIES.appliesTo(state)) {
             return null;

@@ -102,7 +102,7 @@ public final class Schema {
         return descriptors;
     }
 
-    /** Returns the descriptors of the tables that every release since 0.2.0 has, in position order. */
+    /** Returns the descriptors of the tables that every Raft snapshot has, in position order. */
     public List<TableDescriptor> baseline() {
         return baseline;
     }

@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 /** Finds the fields of a snapshot record that Praetor would drop. Pure. */
 final class RecordFields {
 
-    /** Fields that older releases store, and that no supported release reads. */
+    /** Fields that Consul's older releases store, and that no supported release reads. */
     private static final Map<RecordType, Set<String>> OBSOLETE =
             Map.of(RecordType.INTENTION, Set.of("DefaultAddr", "DefaultPort"), RecordType.ACL_TOKEN, Set.of("Type"));
 

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Consul's cluster-wide system metadata. All entries, including those that Praetor writes, are stored as kept records.
- * User snapshots carry them in that encoding, and older versions find no unknown table in a Raft snapshot.
+ * User snapshots carry them in that encoding.
  */
 public final class SystemMetadata {
 

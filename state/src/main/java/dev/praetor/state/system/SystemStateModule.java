@@ -16,8 +16,7 @@ import java.util.List;
 public final class SystemStateModule {
 
     /**
-     * Writes or deletes a system metadata entry. Returns nothing. The first release skips it, which is safe because no
-     * client response there depends on these entries.
+     * Writes or deletes a system metadata entry. Returns nothing.
      */
     public static final CommandType SYSTEM_METADATA = CommandType.of(
                     "SYSTEM_METADATA",
@@ -43,7 +42,7 @@ public final class SystemStateModule {
 
     /**
      * Marks the state that the servers compare. Returns nothing. It changes nothing, not even the state's index, so
-     * releases before 0.6.0 can skip it and it needs no cluster version.
+     * it needs no cluster version.
      */
     public static final CommandType CHECKPOINT = CommandType.of(
                     "CHECKPOINT",

@@ -164,8 +164,8 @@ final class NetworkBuilder {
 
     /**
      * Detects the address to advertise for a wildcard bind address. If the host has none or several, falls back to
-     * {@code advertise_addr_ipv4} or {@code advertise_addr_ipv6}. Consul fails in that case, but earlier Praetor releases
-     * started with such a configuration. Without those settings, the agent stays on its previous network.
+     * {@code advertise_addr_ipv4} or {@code advertise_addr_ipv6}. Consul fails in that case.
+     * Without those settings, the agent stays on its previous network.
      */
     private String detectAdvertiseAddress(String bind, Map<String, String> byFamily) throws ConfigException {
         if (!Ip.isAny(bind)) {

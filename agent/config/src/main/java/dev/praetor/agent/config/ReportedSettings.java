@@ -64,7 +64,7 @@ public final class ReportedSettings {
             }
         }
         if (find(debugConfig, AclKeys.DEFAULT_POLICY) instanceof String aclPolicy) {
-            // Older releases lack the setting. Consul's proxies ignore an unknown value, while Praetor's deny.
+            // Consul's older releases lack the setting. Consul's proxies ignore an unknown value, while Praetor's deny.
             String policy = find(debugConfig, MeshKeys.DEFAULT_INTENTION_POLICY) instanceof String set
                             && List.of("allow", "deny").contains(set)
                     ? set

@@ -28,7 +28,7 @@ public final class Responses {
                         + " to raise the limit.");
     }
 
-    /** Adds the index of a write, for a later read with {@code min-index}. Older servers report none. */
+    /** Adds the index of a write, for a later read with {@code min-index}. Consul's servers report none. */
     public static Response withIndex(Response response, RpcResponse<?> write) {
         return write.writeIndex() == 0
                 ? response

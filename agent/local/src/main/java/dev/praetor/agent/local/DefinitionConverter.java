@@ -50,7 +50,7 @@ record DefinitionConverter(String node, CheckRunners runners, SidecarSettings si
 
     /**
      * Applies the configuration files to a state. A service that the servers would reject is skipped with its checks,
-     * because Consul and earlier releases start with it. If it is running, it keeps its previous definition.
+     * because Consul starts with it. If it is running, it keeps its previous definition.
      *
      * @param assigned the ports from before a start, or null for a reload, whose state has them
      * @throws ConfiguredDefinitionException if a definition is invalid

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The mistakes in configured definitions that do not stop the agent, because earlier releases start with them. Pure.
+ * The mistakes in configured definitions that do not stop the agent. Pure.
  *
  * @param skipped the services that the servers would reject
  * @param messages the warnings for the log and for {@code validate}

@@ -231,7 +231,7 @@ public final class FileStore implements DefinitionStore, AutoCloseable {
         List<LocalCheck> loadedChecks = new ArrayList<>();
         Set<String> damagedChecks =
                 read(checks, PersistedCheckCodec.INSTANCE, "check", file -> loadedChecks.add(file.toLocal()));
-        // Consul and earlier releases save no owners.
+        // A check may have no stored owner, as in Consul's files.
         loadedChecks.forEach(this::putOwner);
         List<CheckOwner> damagedOwners = new ArrayList<>();
         for (String name : damagedChecks) {

@@ -10,8 +10,8 @@ import java.util.function.Supplier;
  * The token with which the agent acts for a service or check. The agent's own tokens can be rotated, so a registration
  * without a token looks them up for each call (semantics.md 6.5).
  *
- * <p>A stored token may be a former default token too: Consul and releases before 0.8.0 always stored it, and a
- * {@linkplain AgentTokens#transientDefault transient} one still is. So an API registration whose token is denied also
+ * <p>A stored token may be a former default token too: Consul always stores it, and Praetor stores a
+ * {@linkplain AgentTokens#transientDefault transient} one. So an API registration whose token is denied also
  * tries the current default token. That grants nothing new, because any caller can register with the default token.
  *
  * @param own the stored token, or an empty string

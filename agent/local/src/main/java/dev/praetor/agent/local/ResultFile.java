@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * Carries check results across a planned restart. They apply only within the restart window, while the catalog still
  * shows them. Afterward the node may have failed, and a saved result would return a dead instance to discovery.
  *
- * <p>The file is outside {@code checks/}, where Consul and earlier releases would take it for a definition. The methods
+ * <p>The file is outside {@code checks/}, where Consul would take it for a definition. The methods
  * block, and only log their errors.
  */
 public final class ResultFile {

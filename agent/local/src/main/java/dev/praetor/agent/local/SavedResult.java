@@ -7,7 +7,7 @@ import dev.praetor.model.wire.Key;
  * A check's result when the agent stopped.
  *
  * @param type the type that the catalog shows, which is empty for a standalone check in a file
- * @param kind how the check runs; empty if a release before 0.8.0 saved the result
+ * @param kind how the check runs; empty if the file does not say
  * @param expires a TTL check's deadline in seconds since the epoch; 0 if it has passed, and for other checks
  */
 @GoStruct("savedResult")

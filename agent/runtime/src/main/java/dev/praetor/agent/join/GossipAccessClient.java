@@ -104,7 +104,7 @@ record GossipAccessClient(EnrolledAgent agent, GossipPools gossip) {
         return responses;
     }
 
-    /** Returns gossip addresses that may belong to servers. Earlier releases stored only the previous members. */
+    /** Returns gossip addresses that may belong to servers. */
     private Stream<String> guesses(RuntimeConfig config) {
         List<String> previous = new ArrayList<>(gossip.pools().lan().previousMembers());
         Collections.shuffle(previous);

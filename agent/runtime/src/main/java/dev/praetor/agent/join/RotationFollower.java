@@ -45,7 +45,7 @@ final class RotationFollower implements Routine {
         try {
             response = watch.next();
         } catch (IOException e) {
-            // Other components report unreachable servers, and servers of earlier releases lack the method.
+            // Other components report unreachable servers.
             return watch.delay();
         }
         ClusterTrust trust = response.trust();

@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The unit's {@code ExecReload} empties the file, sends the signal, and waits until the file says {@code ok} or
  * {@code failed}. Only a reload that began with an empty file writes its result, because an earlier one may have missed
- * the sender's changes. Without the file, the sender does not wait, so the unit also works with an older agent.
+ * the sender's changes. Without the file, the sender does not wait.
  *
  * <p>sd_notify(3) cannot fail a reload, and {@code praetor reload} needs a token. {@code praetor validate} does not know
  * the agent's flags, and would be a second JVM within the agent's memory limit.

@@ -138,7 +138,7 @@ final class SnapshotDaemon implements Runnable {
         published = statuses;
         AgentResponse response = agent.client().put(agent.inDatacenter("/v1/praetor/backup"), report);
         if (response.status() != 200) {
-            // Consul and older releases lack this endpoint. The health check reports the same status.
+            // Consul lacks this endpoint. The health check reports the same status.
             LOG.atDebug()
                     .addKeyValue("status", response.status())
                     .log("The servers did not accept the snapshot status");

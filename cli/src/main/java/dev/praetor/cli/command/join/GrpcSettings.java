@@ -27,7 +27,7 @@ record GrpcSettings(Map<String, Object> ports, Map<String, Object> addresses) {
         if (plaintext && !settings.has(NetworkKeys.GRPC_PORT) && !uses(network.ports(), GRPC_PORT)) {
             ports.put("grpc", GRPC_PORT);
             if (config.node().server() && !settings.has(NetworkKeys.GRPC_TLS_PORT)) {
-                // Earlier releases reject ports.grpc without it.
+                // Beside a plaintext port, the TLS port stays explicit.
                 ports.put("grpc_tls", (long) network.ports().grpcTls());
             }
         }

@@ -53,7 +53,7 @@ public final class SnapshotRestoreCommand implements Command {
             if (warning != null) {
                 terminal.error().println("Warning: " + warning);
             }
-            // Consul and older agents ignore the parameter, and send no body.
+            // Consul ignores the parameter, and sends no body.
             if (skipUnknown.get() && response.body().length > 0) {
                 response.decode(Codecs.list(SkippedDataCodec.INSTANCE))
                         .forEach(data -> terminal.out().println("Skipped " + data.describe()));

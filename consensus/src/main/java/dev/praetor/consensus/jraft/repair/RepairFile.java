@@ -23,7 +23,7 @@ record RepairFile(String reason, String aside) {
     private static final String BY_OPERATOR = StorageReport.REQUESTED;
     private static final String ALSO_BY_OPERATOR = "; " + BY_OPERATOR;
 
-    /** The line {@code elected} is unused, but 0.6.0 needs it. */
+    /** The line {@code elected} is unused, but part of the stored format. */
     private static final Pattern FORMAT =
             Pattern.compile("aside=((?:damaged-[0-9TZ.]+)?)\nelected=\\S*\nreason=(.*)\n", Pattern.DOTALL);
 

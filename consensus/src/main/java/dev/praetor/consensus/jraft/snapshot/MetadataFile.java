@@ -16,7 +16,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * JRaft's metadata file, which earlier releases depend on: the name of a protobuf message and the message, each
+ * JRaft's metadata file: the name of a protobuf message and the message, each
  * preceded by its length. It has no checksum. JRaft's own parser allocates whatever a damaged length asks for.
  */
 final class MetadataFile {

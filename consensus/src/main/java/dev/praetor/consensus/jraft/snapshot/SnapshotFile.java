@@ -20,8 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The envelope of the file {@code state}: the body, a footer with the Raft metadata, and a CRC-32C of all preceding
- * bytes. The footer is the metadata in protobuf, its length and a magic number. Releases before 0.6.0 write no footer,
- * and stop reading before it.
+ * bytes. The footer is the metadata in protobuf, its length and a magic number. A stored file may lack it.
  */
 public final class SnapshotFile {
     public static final String NAME = "state";

@@ -10,8 +10,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The file that stores a member's cluster ID. It has the ID on two lines, which reveals a flipped bit in a way that
- * releases since 0.3.0 can read. May be used from any thread, but not concurrently.
+ * The file that stores a member's cluster ID. It has the ID on two lines, which reveals a flipped bit.
+ * May be used from any thread, but not concurrently.
  */
 public final class IdentityFile {
     public static final String NAME = "cluster";

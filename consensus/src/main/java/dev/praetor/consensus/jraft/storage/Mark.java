@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Facts about a member's log that are stored outside it, to detect that part of it is gone. The encoding is seven
  * 64-bit integers, the length and text of the comma-separated voters, and a CRC-32C, all big-endian. The integers are
- * the three positions, except for the fifth, which only 0.6.0 uses.
+ * the three positions, except for the fifth, which is unused.
  *
  * @param reached an entry that was synced; the log or the snapshot must reach at least this far
  * @param committed an entry that is known to be committed

@@ -48,7 +48,7 @@ public final class MarkFile {
         this.fatal = fatal;
     }
 
-    /** Returns the stored mark, or an empty one if it is damaged or missing, as it is before 0.6.0. */
+    /** Returns the stored mark, or an empty one if it is damaged or missing. */
     public static Mark read(Path directory) {
         Path path = directory.resolve(NAME);
         try {

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A broken append at the end is <em>torn</em>: a crash may have interrupted it, and the {@link Mark} decides whether
  * it is missed. Each append is synced before the next one starts, so a broken append before another one was
  * acknowledged. That is a <em>hole</em>. The mark alone would miss holes, because it can be half a minute old after a
- * power failure, and releases before 0.6.0 wrote none. RocksDB's own recovery does not help either: it takes some holes
+ * power failure, or be missing. RocksDB's own recovery does not help either: it takes some holes
  * for the end of the log, and skips the others only together with the rest of their block.
  */
 final class WriteAheadLog {

@@ -169,7 +169,7 @@ public final class PeeringService {
     }
 
     /**
-     * Agents treat the status of disabled peering as "no trust bundles", so a cluster with old servers reports it too.
+     * Agents treat the status of disabled peering as "no trust bundles", so servers without the method report it too.
      */
     private static Status status(Throwable cause) {
         Status status = RpcStatuses.of(cause);

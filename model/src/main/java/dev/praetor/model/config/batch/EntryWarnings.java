@@ -44,7 +44,7 @@ public final class EntryWarnings {
         if (entry instanceof ServiceRouterConfigEntry
                 || entry instanceof ServiceSplitterConfigEntry
                 || entry instanceof ServiceResolverConfigEntry) {
-            // Validation accepts chains that are too large, or that an earlier release left broken.
+            // Validation accepts chains that are too large, or that were already broken.
             try {
                 ChainCompiler.compile(entries, entry.name(), "dc1", "", ChainOverrides.NONE);
             } catch (ChainException invalid) {

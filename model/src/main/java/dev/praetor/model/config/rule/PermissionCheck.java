@@ -18,7 +18,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the permissions of one service's intentions that Envoy would reject. Earlier releases and Consul store them, so
+ * Finds the permissions of one service's intentions that Envoy would reject. Stored data may have them, so
  * this applies to new writes and to proxy configuration, but never to the log. Not thread-safe.
  */
 public final class PermissionCheck {

@@ -134,7 +134,7 @@ record AgentlessRegister(String datacenter, Proposals proposals, CheckTracker tr
         }
         OwnedPermissions.requireInstance(permissions, state, command.serviceId());
         for (OwnedCheck owned : command.checksOrEmpty()) {
-            // In version 0.4.0, another instance could take the maintenance check's ID. That must not block
+            // In stored data, another instance may have the maintenance check's ID. That must not block
             // maintenance.
             if (!owned.definition().isEmpty()) {
                 OwnedPermissions.requireCheck(permissions, state, owned.check().checkId());

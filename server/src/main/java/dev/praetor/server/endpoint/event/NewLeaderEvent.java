@@ -41,7 +41,7 @@ public final class NewLeaderEvent implements LeaderTask {
         }
     }
 
-    /** Consul's agents and those of earlier releases know only the event for a new leader. */
+    /** Consul's agents know only the event for a new leader. */
     @Override
     public void restored(long term) {
         send(EventNames.RESTORE);

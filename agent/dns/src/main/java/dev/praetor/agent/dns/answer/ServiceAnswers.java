@@ -147,8 +147,8 @@ public final class ServiceAnswers {
     }
 
     /**
-     * Returns whether an instance has only the placeholder address of the servers' shared node. Version 0.4.0 accepted
-     * such instances. They are omitted, because a client that dialed the placeholder would connect to itself.
+     * Returns whether an instance has only the placeholder address of the servers' shared node. Only stored data
+     * can have one. It is omitted, because a client that dialed the placeholder would connect to itself.
      */
     private static boolean lacksAddress(CheckServiceNode instance, Addresses addresses, DnsQuestion question) {
         return Agentless.isNode(Objects.requireNonNull(instance.node()).node())

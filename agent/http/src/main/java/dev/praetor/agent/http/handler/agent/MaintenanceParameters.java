@@ -20,7 +20,7 @@ public record MaintenanceParameters(boolean enable, String reason) {
                 bool("enable", enable), request.parameters().text("reason"));
     }
 
-    /** The minimum is not a query parameter, because Consul and older releases would ignore one. */
+    /** The minimum is not a query parameter, because Consul and the previous release would ignore one. */
     public static void rejectMinPassing(Request request) {
         if (request.parameters().first("min-passing") != null) {
             throw new HttpError(

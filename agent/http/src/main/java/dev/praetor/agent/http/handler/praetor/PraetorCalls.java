@@ -12,7 +12,7 @@ import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.RpcResponse;
 
-/** Calls Praetor-only RPC methods, which Consul servers and older Praetor servers reject. */
+/** Calls Praetor-only RPC methods, which Consul servers reject. */
 record PraetorCalls(Api api, CommonParameters common) {
 
     PraetorCalls(Api api) {
