@@ -215,7 +215,7 @@ final class DoctorTest {
     private static void unpackReleasedServer(Path data) throws IOException {
         String prefix = "server/";
         try (ZipInputStream zip = new ZipInputStream(
-                Objects.requireNonNull(DoctorTest.class.getResourceAsStream("/released/first.zip")))) {
+                Objects.requireNonNull(DoctorTest.class.getResourceAsStream("/released/0.1.0.zip")))) {
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
                 // The gossip files hold a key that the other server lacks.
                 if (!entry.isDirectory()

@@ -13,7 +13,6 @@ import dev.praetor.model.feature.ClusterVersion;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -35,11 +34,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests that data from every release still loads: the data directories of a server and of a client agent, and a
- * snapshot. Each fixture also holds the last responses of that release. {@code first} is commit 8fc7e26; {@code second}
- * is commit 68434f4, with ACLs enabled; {@code third} is commit 30ddcf6, with history, key TTLs, a CA and peerings;
- * {@code fourth} is commit a75b792, with services without agents; {@code fifth} is commit b0d7d29, {@code sixth} is
- * commit a38d0b2, {@code seventh} is commit dc5ffad, {@code eighth} is commit 107be3b, and {@code ninth} is commit 1c43a8e. The {@code -init} fixtures
- * have their files from {@code init} and {@code join}. From the fifth on, their client agent does not gossip.
+ * snapshot. Each fixture also holds the last responses of that release. From 0.2.0 on, they have ACLs; from 0.3.0,
+ * history, key TTLs, a CA and peerings; from 0.4.0, services without agents. The {@code -init} fixtures have their files
+ * from {@code init} and {@code join}. From 0.5.0 on, their client agent does not gossip.
  */
 @Tag("slow")
 final class ReleasedDataTest {
@@ -69,7 +66,7 @@ final class ReleasedDataTest {
         return Snapshots.json(Snapshots.get(agent.url(), path).body());
     }
 
-    /** The third and later fixtures have two keys with the longest TTL, which is a year. */
+    /** From 0.3.0 on, the fixtures have two keys with the longest TTL, which is a year. */
     private static boolean leasesHaveExpired() {
         return Instant.now().isAfter(Instant.parse("2027-12-28T09:00:00Z"));
     }
@@ -112,7 +109,7 @@ final class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"first", "second", "third", "fourth", "fifth", "sixth", "seventh", "eighth", "ninth"})
+    @ValueSource(strings = {"0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0"})
     void serverKeepsItsDataAndRestoresTheSnapshot(String release) throws IOException {
         unpack(release);
         Map<String, @Nullable Object> responses = responses();
@@ -126,7 +123,7 @@ final class ReleasedDataTest {
                 }
             });
 
-            if (release.equals("third") && !leasesHaveExpired()) {
+            if (release.equals("0.3.0") && !leasesHaveExpired()) {
                 assertThat(server.get("/v1/kv/after/lease").headers().firstValue("X-Praetor-Expires"))
                         .contains("2027-12-28T09:49:12.454Z");
             }
@@ -159,7 +156,9 @@ final class ReleasedDataTest {
             Object restored = withoutExpiredKeys(read(server, "/v1/kv/?recurse"));
             assertThat(restored).isEqualTo(renumbered(keys, server));
             assertThat(server.get("/v1/praetor/features?used").body())
-                    .contains(ClusterVersion.SHARED.names().stream().map(name -> '"' + name + '"').toList())
+                    .contains(ClusterVersion.SHARED.names().stream()
+                            .map(name -> '"' + name + '"')
+                            .toList())
                     .contains("\"ClusterVersion\":4");
         }
     }
@@ -181,17 +180,18 @@ final class ReleasedDataTest {
                         .toList();
     }
 
-    /** The cluster of the first release has no feature at all. */
+    /** The cluster of 0.1.0 has no feature at all. */
     @Test
     void leaderRaisesVersion1ToThatOfThePreviousRelease() throws IOException {
-        unpack("first");
+        unpack("0.1.0");
         try (TestAgent server = TestAgent.start(directory, flags("server", responses()))) {
             server.put("/v1/agent/service/register", "{\"Name\": \"edge\"}");
             String report = """
                 {"ServiceID": "edge", "Prefix": "edge/", "Index": 1, "Status": "applied", "Candidate": "none"}
                 """;
             assertThat(server.put("/v1/praetor/config-reports", report).body()).isEqualTo("true");
-            String reports = server.get("/v1/praetor/config-reports?prefix=edge/").body();
+            String reports =
+                    server.get("/v1/praetor/config-reports?prefix=edge/").body();
             String offer = "{\"Set\": [{\"Key\": \"edge/new\"}], \"Canaries\": [{%s, \"ServiceID\": \"edge\"}]}"
                     .formatted(reports.replaceAll("(?s).*(\"Node\":[^,]*).*", "$1"));
             String candidate = "/v1/praetor/candidates?id=00000000-0000-4000-8000-000000000001&prefix=edge/";
@@ -210,7 +210,7 @@ final class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"first", "second", "third", "fourth", "fifth", "sixth", "seventh", "eighth", "ninth"})
+    @ValueSource(strings = {"0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0"})
     void clientAgentKeepsItsServices(String release) throws IOException {
         unpack(release);
         Map<String, @Nullable Object> responses = responses();
@@ -227,7 +227,7 @@ final class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"fourth", "fifth", "sixth", "seventh", "eighth", "ninth"})
+    @ValueSource(strings = {"0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0"})
     void clusterFromInitKeepsItsIdentityAndMembers(String release) throws IOException {
         unpack(release + "-init");
         String token = "?token="
@@ -281,13 +281,13 @@ final class ReleasedDataTest {
     }
 
     /**
-     * The second release wrote this log: a key, the templates {@code good-} and {@code large-} (above today's limit,
+     * Release 0.2.0 wrote this log: a key, the templates {@code good-} and {@code large-} (above today's limit,
      * and in the snapshot too), then three templates that it could not apply (an endless loop, a stack overflow, 3 GB
      * of output), and another key.
      */
     @Test
-    void serverStartsWithTemplatesThatStoppedTheSecondRelease() throws IOException {
-        unpack("bad-templates");
+    void serverStartsWithTemplatesThatStoppedTheirRelease() throws IOException {
+        unpack("0.2.0-bad-templates");
         try (TestAgent server = TestAgent.start(directory, flags("server", Map.of()))) {
             assertThat(read(server, "/v1/kv/?keys")).isEqualTo(List.of("after", "before"));
             assertThat(server.get("/v1/query/good-db/execute").body()).contains("\"Service\":\"db\"");
