@@ -59,7 +59,7 @@ export const search: DefaultTheme.LocalSearchOptions = {
                 // The first match applies. A setting's name leads to its definition.
                 const weights: [RegExp, number][] = [
                     [/\/docs\/reference\/settings\./, term.includes('_') ? 4 : 0.7],
-                    [/\/docs\/(reference\/|operate\/upgrades\/\d)/, 0.7],
+                    [/\/docs\/reference\//, 0.7],
                     [/\/docs\/(start|develop|operate|mesh|migrate)\/|\/overview\.html#quick-start$/, 1],
                 ];
                 const isPageTop = (section?.titles as string[] | undefined)?.length === 0;
