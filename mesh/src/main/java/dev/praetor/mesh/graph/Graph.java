@@ -159,10 +159,6 @@ public final class Graph {
         }
     }
 
-    public Graph(Executor executor, Inputs inputs) {
-        this(executor, inputs, new GraphMemory());
-    }
-
     public Graph(Executor executor, Inputs inputs, GraphMemory memory) {
         this.memory = memory;
         this.onRelease = () -> executor.execute(this::retryStarved);

@@ -3,11 +3,11 @@ package dev.praetor.mesh.graph;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.memory.HeapPool;
 import dev.praetor.base.memory.HeapShare;
+import dev.praetor.base.time.Timers;
+import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Bounds the derived values that an agent's graphs hold together. Large values may use only part of the limit, so that
@@ -18,9 +18,10 @@ public final class GraphMemory {
     private static final int LARGE_BYTES = 16 << 10;
 
     /** Other pools do not announce their releases, so values that wait for them are tried again after this time. */
-    private static final long RETRY_SECONDS = 1;
+    private static final Duration RETRY = Duration.ofSeconds(1);
 
     private final HeapPool memory;
+    private final Timers timers;
 
     @GuardedBy("this")
     private final Set<Runnable> waiting = new LinkedHashSet<>();
@@ -32,11 +33,12 @@ public final class GraphMemory {
     @GuardedBy("this")
     private boolean sharedLimitReached;
 
-    public GraphMemory() {
-        this(HeapShare.ENVOY_RESOURCES.bytes());
+    public GraphMemory(Timers timers) {
+        this(HeapShare.ENVOY_RESOURCES.bytes(), timers);
     }
 
-    GraphMemory(long limit) {
+    GraphMemory(long limit, Timers timers) {
+        this.timers = timers;
         this.memory = HeapPool.of(HeapShare.ENVOY_RESOURCES, limit);
     }
 
@@ -79,7 +81,7 @@ public final class GraphMemory {
         waiting.add(callback);
         if (!retryScheduled && sharedLimitReached) {
             retryScheduled = true;
-            CompletableFuture.delayedExecutor(RETRY_SECONDS, TimeUnit.SECONDS).execute(this::retry);
+            timers.schedule(RETRY, this::retry);
         }
     }
 

@@ -22,7 +22,7 @@ public final class Graphs {
 
     private final Environment agent;
     private final Executor pool;
-    private final GraphMemory memory = new GraphMemory();
+    private final GraphMemory memory;
 
     @GuardedBy("this")
     private final Map<Audiences, Shared> graphs = new HashMap<>();
@@ -50,6 +50,7 @@ public final class Graphs {
     public Graphs(Environment agent, Executor pool) {
         this.agent = agent;
         this.pool = pool;
+        this.memory = new GraphMemory(agent.timers());
     }
 
     /**

@@ -2,6 +2,8 @@ package dev.praetor.mesh.graph;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.base.time.ManualClock;
+import dev.praetor.base.time.ManualTimers;
 import dev.praetor.build.Seed;
 import dev.praetor.envoy.input.Input;
 import dev.praetor.envoy.input.Instance;
@@ -59,15 +61,18 @@ final class GatewayGraphTest {
     private final Set<String> withoutLeaf = new HashSet<>();
     private final Queue<Runnable> tasks = new ArrayDeque<>();
     private final Map<Key<?>, Runnable> refreshers = new HashMap<>();
-    private final Graph graph = new Graph(tasks::add, new Inputs() {
-        @Override
-        public <T> Watch watch(Key<T> key, Consumer<Result<T>> sink) {
-            Runnable refresh = () -> sink.accept(evaluate(key));
-            refreshers.put(key, refresh);
-            refresh.run();
-            return () -> refreshers.remove(key);
-        }
-    });
+    private final Graph graph = new Graph(
+            tasks::add,
+            new Inputs() {
+                @Override
+                public <T> Watch watch(Key<T> key, Consumer<Result<T>> sink) {
+                    Runnable refresh = () -> sink.accept(evaluate(key));
+                    refreshers.put(key, refresh);
+                    refresh.run();
+                    return () -> refreshers.remove(key);
+                }
+            },
+            new GraphMemory(new ManualTimers(new ManualClock())));
 
     /** A gateway's problems, and the version of each resource or the reason why it has none. */
     private record Summary(String kind) implements Derived<List<String>> {

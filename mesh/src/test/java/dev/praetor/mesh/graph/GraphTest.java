@@ -2,6 +2,8 @@ package dev.praetor.mesh.graph;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.base.time.ManualClock;
+import dev.praetor.base.time.ManualTimers;
 import dev.praetor.build.Seed;
 import dev.praetor.envoy.resource.Derived;
 import dev.praetor.envoy.resource.Evaluator;
@@ -36,17 +38,22 @@ final class GraphTest {
     private final List<Key<?>> computed = new ArrayList<>();
     private final List<Key<?>> started = new ArrayList<>();
 
-    private final Graph graph = new Graph(tasks::add, new Inputs() {
-        @Override
-        @SuppressWarnings("unchecked") // All inputs are integers.
-        public <T> Watch watch(Key<T> key, Consumer<Result<T>> sink) {
-            Consumer<Result<Integer>> typed = result -> sink.accept((Result<T>) result);
-            assertThat(watched.put(key, typed)).as("earlier watch of %s", key).isNull();
-            started.add(key);
-            typed.accept(values.getOrDefault(key, Result.waitingFor(key)));
-            return () -> watched.remove(key);
-        }
-    });
+    private final Graph graph = new Graph(
+            tasks::add,
+            new Inputs() {
+                @Override
+                @SuppressWarnings("unchecked") // All inputs are integers.
+                public <T> Watch watch(Key<T> key, Consumer<Result<T>> sink) {
+                    Consumer<Result<Integer>> typed = result -> sink.accept((Result<T>) result);
+                    assertThat(watched.put(key, typed))
+                            .as("earlier watch of %s", key)
+                            .isNull();
+                    started.add(key);
+                    typed.accept(values.getOrDefault(key, Result.waitingFor(key)));
+                    return () -> watched.remove(key);
+                }
+            },
+            new GraphMemory(new ManualTimers(new ManualClock())));
 
     private record Cell(int number) implements Key<Integer> {}
 
@@ -221,7 +228,7 @@ final class GraphTest {
 
     @Test
     void aValueThatDoesNotFitIsComputedOnceAnotherGraphReleasesMemory() {
-        GraphMemory memory = new GraphMemory(100_000);
+        GraphMemory memory = new GraphMemory(100_000, new ManualTimers(new ManualClock()));
         Inputs none = new Inputs() {
             @Override
             public <T> Watch watch(Key<T> key, Consumer<Result<T>> sink) {
