@@ -1,5 +1,6 @@
 package dev.praetor.migration.settings;
 
+import dev.praetor.base.reply.PendingReply;
 import dev.praetor.consensus.Member;
 import dev.praetor.gossip.MemberStatus;
 import dev.praetor.gossip.cluster.PraetorTag;
@@ -66,11 +67,9 @@ public record SettingsPreflight(ServerContext context, ConsulServers consul, Set
             if (report.vaultIndex() == index) {
                 return report;
             }
-            try {
-                Thread.sleep(POLL);
-            } catch (InterruptedException abandoned) {
-                throw Replies.interrupted();
-            }
+            PendingReply<Boolean> pause = new PendingReply<>();
+            context.timers().schedule(POLL, () -> pause.succeed(true));
+            Replies.await(pause);
         }
         throw new IOException("the standby " + standby.name() + " has not applied the copy of Consul's state, so its"
                 + " Vault files cannot be checked; check its log, and try again");

@@ -5,6 +5,7 @@ import static dev.praetor.migration.standby.TwoClusters.ORIGIN;
 import static dev.praetor.migration.standby.TwoClusters.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.praetor.base.Bytes;
 import dev.praetor.base.reply.Outcome;
@@ -33,6 +34,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -268,8 +270,17 @@ final class StandbySettingsTest {
         });
         report(2, SettingsReport.EMPTY.withVault(8, false));
 
-        assertThatThrownBy(() -> preflight.requireVaultFiles(8, ROOT))
-                .hasMessageContaining("server-3 cannot use the files of the Vault CA");
+        FutureTask<Boolean> check = new FutureTask<>(() -> {
+            preflight.requireVaultFiles(8, ROOT);
+            return true;
+        });
+        Thread.startVirtualThread(check);
+        await().until(() -> {
+            clusters.timers.advance(Duration.ofMillis(100));
+            return check.isDone();
+        });
+
+        assertThatThrownBy(check::get).hasMessageContaining("server-3 cannot use the files of the Vault CA");
     }
 
     private void report(int port, Map<String, String> values) {
