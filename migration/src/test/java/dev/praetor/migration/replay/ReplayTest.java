@@ -3,7 +3,6 @@ package dev.praetor.migration.replay;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.praetor.state.upgrade.ReplayRule;
 import dev.praetor.base.Bytes;
 import dev.praetor.model.acl.ACLTemplatedPolicy;
 import dev.praetor.model.acl.ACLToken;
@@ -24,7 +23,6 @@ import dev.praetor.model.catalog.ServiceConnect;
 import dev.praetor.model.config.ConfigEntryRequest;
 import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.config.gateway.TerminatingGatewayConfigEntryCodec;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.history.Author;
 import dev.praetor.model.history.HistoryRecord;
 import dev.praetor.model.kv.DirEntry;
@@ -64,6 +62,7 @@ import dev.praetor.state.mesh.VirtualIps;
 import dev.praetor.state.modules.MessageType;
 import dev.praetor.state.snapshot.StateComparison;
 import dev.praetor.state.snapshot.StateStreamWriter;
+import dev.praetor.state.upgrade.ReplayRule;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -454,11 +453,7 @@ final class ReplayTest {
     private static LogEntry setToken(long index, String accessor) {
         ACLToken token =
                 new ACLTokenBuilder().accessorId(accessor).secretId("secret").build();
-        return command(
-                index,
-                17,
-                new ACLTokenBatchSetRequest(List.of(token), false, false, false, false),
-                ACLTokenBatchSetRequestCodec.INSTANCE);
+        return command(index, 17, ACLTokenBatchSetRequest.of(token), ACLTokenBatchSetRequestCodec.INSTANCE);
     }
 
     @Test
@@ -492,7 +487,7 @@ final class ReplayTest {
         ACLToken token = new ACLTokenBuilder()
                 .templatedPolicies(List.of(new ACLTemplatedPolicy("", "builtin/new", null, null)))
                 .build();
-        var request = new ACLTokenBatchSetRequest(List.of(token), false, false, false, false);
+        var request = ACLTokenBatchSetRequest.of(token);
 
         assertThatThrownBy(() -> LogTranslator.translate(
                         command(9, 17, request, ACLTokenBatchSetRequestCodec.INSTANCE), ProxySettingsValidator.NONE))

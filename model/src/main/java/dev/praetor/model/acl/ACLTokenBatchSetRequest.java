@@ -19,4 +19,10 @@ public record ACLTokenBatchSetRequest(
         @Key("CAS") boolean cas,
         boolean allowMissingLinks,
         boolean prohibitUnprivileged,
-        boolean fromReplication) {}
+        boolean fromReplication) {
+
+    /** Returns the request that writes one token unconditionally. Its links must exist. */
+    public static ACLTokenBatchSetRequest of(ACLToken token) {
+        return new ACLTokenBatchSetRequest(List.of(token), false, false, false, false);
+    }
+}

@@ -295,9 +295,7 @@ class JournalTest {
                         .secretId("the-secret")
                         .description(description)
                         .build();
-                fixture.apply(
-                        MessageType.ACL_TOKEN_SET,
-                        new ACLTokenBatchSetRequest(List.of(token), false, false, false, false));
+                fixture.apply(MessageType.ACL_TOKEN_SET, ACLTokenBatchSetRequest.of(token));
                 ACLAuthMethod method = new ACLAuthMethodBuilder()
                         .name("the-method")
                         .type("jwt")

@@ -16,7 +16,6 @@ import dev.praetor.state.command.CommandHandler;
 import dev.praetor.state.command.CommandRejectedException;
 import dev.praetor.state.table.Transaction;
 import java.time.Duration;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Changes the cluster CA or an enrolled node. A node and its ACL token always change together. */
@@ -115,8 +114,7 @@ final class ApplyEnrollment implements CommandHandler<EnrollmentCommand> {
     }
 
     private static void writeToken(ACLToken token, Transaction transaction) {
-        AclStateModule.ACL_TOKEN_SET.apply(
-                new ACLTokenBatchSetRequest(List.of(token), false, false, false, false), transaction);
+        AclStateModule.ACL_TOKEN_SET.apply(ACLTokenBatchSetRequest.of(token), transaction);
     }
 
     private static void deleteToken(EnrolledNode node, Transaction transaction) {

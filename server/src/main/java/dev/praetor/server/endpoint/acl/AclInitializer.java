@@ -104,7 +104,7 @@ public final class AclInitializer implements LeaderTask {
     }
 
     private ACLTokenBatchSetRequest tokens(ACLTokenBuilder token) {
-        return new ACLTokenBatchSetRequest(List.of(buildToken(token)), false, false, false, false);
+        return ACLTokenBatchSetRequest.of(buildToken(token));
     }
 
     private ACLToken buildToken(ACLTokenBuilder token) {
