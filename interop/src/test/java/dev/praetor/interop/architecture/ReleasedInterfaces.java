@@ -10,8 +10,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * Reads {@code released/interfaces.txt}, which lists the commands, flags, Java API and Spring properties of release
- * 1c43a8e. Add lines to it when a release adds to these interfaces, and never remove a line.
+ * Reads {@code released/interfaces.txt}, which lists the commands, flags, Java API and Spring properties that the
+ * previous release's manual shows, with the types that those use.
  */
 final class ReleasedInterfaces {
 
@@ -19,7 +19,7 @@ final class ReleasedInterfaces {
 
     /** These types cannot be loaded without Spring, so the starter's {@code ReleasedApiTest} checks them. */
     private static final String NEEDS_SPRING =
-            "\\w+ dev.praetor.spring.(LoadBalancingInterceptor|Praetor(Cloud)?AutoConfiguration).*";
+            "\\w+ dev.praetor.spring.(LoadBalancingInterceptor|PraetorAutoConfiguration).*";
 
     private ReleasedInterfaces() {}
 

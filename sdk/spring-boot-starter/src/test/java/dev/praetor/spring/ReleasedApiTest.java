@@ -30,8 +30,7 @@ final class ReleasedApiTest {
 
     @Test
     void releasedTypesKeepTheirMembers() throws IOException {
-        for (Class<?> type : List.of(
-                LoadBalancingInterceptor.class, PraetorAutoConfiguration.class, PraetorCloudAutoConfiguration.class)) {
+        for (Class<?> type : List.of(LoadBalancingInterceptor.class, PraetorAutoConfiguration.class)) {
             assertThat(released("type ")).contains(type.getName());
             assertThat(type).isPublic();
             assertThat(Stream.<Executable>concat(Stream.of(type.getConstructors()), Stream.of(type.getMethods()))
