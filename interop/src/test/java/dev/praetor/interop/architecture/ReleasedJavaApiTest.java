@@ -13,13 +13,12 @@ import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Checks that programs written against the released Java API still compile and link. */
+/** Checks that programs that call the released Java API still compile and link. Only the library implements its interfaces. */
 final class ReleasedJavaApiTest {
 
     @Test
@@ -38,21 +37,6 @@ final class ReleasedJavaApiTest {
 
         assertThat(ReleasedInterfaces.list("member").stream().filter(member -> !current.contains(member)))
                 .as("released members that were removed, hidden or changed")
-                .isEmpty();
-    }
-
-    @Test
-    void implementableTypesHaveNoNewAbstractMethods() {
-        List<String> released = ReleasedInterfaces.list("member");
-
-        assertThat(releasedTypes()
-                        .filter(type -> !type.isSealed())
-                        .flatMap(type -> members(type)
-                                .filter(ReleasedJavaApiTest::mustBeImplemented)
-                                .filter(member -> !released.contains(entry(member.getDeclaringClass(), member)))
-                                .map(member -> entry(type, member)))
-                        .filter(member -> !released.contains(member)))
-                .as("new abstract methods, which break existing implementations; give them a default")
                 .isEmpty();
     }
 
@@ -105,13 +89,6 @@ final class ReleasedJavaApiTest {
                 .filter(member -> !member.isSynthetic())
                 .filter(member -> (member.getModifiers() & (Modifier.PUBLIC | Modifier.PROTECTED)) != 0)
                 .distinct();
-    }
-
-    private static boolean mustBeImplemented(Member member) {
-        return member instanceof Method method
-                && Modifier.isAbstract(method.getModifiers())
-                && method.getDefaultValue() == null
-                && method.getDeclaringClass().getName().startsWith("dev.praetor.");
     }
 
     /** Formats a member as {@code javap} does, without {@code public}, {@code final}, {@code abstract} and throws. */

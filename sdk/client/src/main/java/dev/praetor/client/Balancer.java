@@ -67,9 +67,7 @@ public interface Balancer extends AutoCloseable {
      * @param listener the listener; it also receives the current error, if there is one
      * @return this balancer
      */
-    default Balancer onProblem(Consumer<? super PraetorException> listener) {
-        throw new UnsupportedOperationException("onProblem");
-    }
+    Balancer onProblem(Consumer<? super PraetorException> listener);
 
     /** Stops watching the service. */
     @Override

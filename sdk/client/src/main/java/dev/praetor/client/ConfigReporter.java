@@ -53,9 +53,7 @@ public interface ConfigReporter extends AutoCloseable {
      * @param status what the instance did with them
      * @param reason a short explanation, or empty. It must not contain a value
      */
-    default void report(KeyVersion version, ConfigReport.Status status, String reason) {
-        throw new UnsupportedOperationException("report");
-    }
+    void report(KeyVersion version, ConfigReport.Status status, String reason);
 
     /** Stops reporting, and withdraws the report in the background unless the client is closed first. */
     @Override

@@ -55,9 +55,7 @@ public interface Configuration {
      * @return the value
      * @throws PraetorException if the setting is invalid or hidden by ACLs, and there is no earlier good value
      */
-    default <T> T get(String path, T defaultValue) {
-        throw new UnsupportedOperationException("get");
-    }
+    <T> T get(String path, T defaultValue);
 
     /**
      * Watches one setting. Like {@link #get}, but with listeners for changes and problems.
@@ -67,9 +65,7 @@ public interface Configuration {
      * @param defaultValue the value if the setting is not set; its class determines the type
      * @return the watch
      */
-    default <T> Watch<T> watch(String path, T defaultValue) {
-        throw new UnsupportedOperationException("watch");
-    }
+    <T> Watch<T> watch(String path, T defaultValue);
 
     /**
      * Watches the text of every key under the prefix, for a framework that does its own binding. Unlike {@link
@@ -81,9 +77,7 @@ public interface Configuration {
      *
      * @return a watch of the values by full key name
      */
-    default Watch<SortedMap<String, String>> watchKeys() {
-        throw new UnsupportedOperationException("watchKeys");
-    }
+    Watch<SortedMap<String, String>> watchKeys();
 
     /**
      * Like {@link #watchKeys}, with the index to {@linkplain #reporter report}. The watch also changes if only the
@@ -91,9 +85,7 @@ public interface Configuration {
      *
      * @return the watch
      */
-    default Watch<KeySnapshot> watchSnapshots() {
-        throw new UnsupportedOperationException("watchSnapshots");
-    }
+    Watch<KeySnapshot> watchSnapshots();
 
     /**
      * Like {@link #watchSnapshots}, but a {@linkplain #reportingAs reporting view} also delivers its instance's
@@ -102,9 +94,7 @@ public interface Configuration {
      *
      * @return the watch
      */
-    default Watch<KeyVersion> watchVersions() {
-        throw new UnsupportedOperationException("watchVersions");
-    }
+    Watch<KeyVersion> watchVersions();
 
     /**
      * Returns a view of this configuration that reports to the cluster whether its values are valid. A version of the
@@ -123,9 +113,7 @@ public interface Configuration {
      * @param serviceId the ID of an instance that is registered through the client's agent, or will be
      * @return the view
      */
-    default Configuration reportingAs(String serviceId) {
-        throw new UnsupportedOperationException("reportingAs");
-    }
+    Configuration reportingAs(String serviceId);
 
     /**
      * Returns a reporter for this prefix. An instance has one report per prefix, so create only one.
@@ -133,9 +121,7 @@ public interface Configuration {
      * @param serviceId the ID of an instance that is registered through the client's agent, or will be
      * @return the reporter
      */
-    default ConfigReporter reporter(String serviceId) {
-        throw new UnsupportedOperationException("reporter");
-    }
+    ConfigReporter reporter(String serviceId);
 
     /**
      * Lists the reports on this prefix and on those above and below it. Omits those for which the token lacks {@code
@@ -144,9 +130,7 @@ public interface Configuration {
      * @return the reports, ordered by service, node, service ID and prefix
      * @throws RefusedException if the cluster does not support reports
      */
-    default List<ConfigReport> reports() {
-        throw new UnsupportedOperationException("reports");
-    }
+    List<ConfigReport> reports();
 
     /**
      * Writes a setting atomically where it is stored: in its own key, in a field of a document, or in one key per
@@ -162,7 +146,5 @@ public interface Configuration {
      * @param value a value of any type that {@link #get} supports
      * @throws UnreadableException if a document on the path is invalid, or the value does not fit the stored keys
      */
-    default void set(String path, Object value) {
-        throw new UnsupportedOperationException("set");
-    }
+    void set(String path, Object value);
 }

@@ -13,7 +13,7 @@ import java.util.function.Consumer;
  * app.rollBackTo(latest.index() - 1);
  * }
  *
- * <p>A token sees the changes to the objects that it may read. With Consul or an older Praetor release, every call
+ * <p>A token sees the changes to the objects that it may read. With Consul, every call
  * throws a {@link RefusedException}. Thread-safe.
  */
 public interface History {
@@ -39,15 +39,13 @@ public interface History {
 
         /**
          * Adds the trials of {@code kv sync -canary} that involve the selected keys or service. Each has one change
-         * for its start and one for its end. Requires an agent with Praetor 0.8.0 or later.
+         * for its start and one for its end.
          *
          * <p>Trials expire with the catalog's changes, so a follower of keys may not be able to start as far back.
          *
          * @return the wider selection
          */
-        default Changes withTrials() {
-            throw new UnsupportedOperationException("This implementation does not list trials.");
-        }
+        Changes withTrials();
 
         /**
          * Returns all recorded changes. Use {@link #list(int)} if there may be many.

@@ -89,9 +89,7 @@ public interface Keys {
      * @param ttl the time to live, from one second to 365 days
      * @see #put(String, String, Duration)
      */
-    default <T> void put(Key<T> key, T value, Duration ttl) {
-        throw new UnsupportedOperationException("put");
-    }
+    <T> void put(Key<T> key, T value, Duration ttl);
 
     /**
      * Writes a value if the key does not exist.

@@ -93,45 +93,35 @@ public interface PraetorClient extends AutoCloseable {
      *
      * @return the nodes API
      */
-    default Nodes nodes() {
-        throw new UnsupportedOperationException("nodes");
-    }
+    Nodes nodes();
 
     /**
      * Returns the API for firing and receiving user events.
      *
      * @return the events API
      */
-    default Events events() {
-        throw new UnsupportedOperationException("events");
-    }
+    Events events();
 
     /**
      * Returns the API for creating and executing prepared queries.
      *
      * @return the prepared query API
      */
-    default PreparedQueries queries() {
-        throw new UnsupportedOperationException("queries");
-    }
+    PreparedQueries queries();
 
     /**
      * Returns the API for reading and writing config entries.
      *
      * @return the config entry API
      */
-    default ConfigEntries configEntries() {
-        throw new UnsupportedOperationException("configEntries");
-    }
+    ConfigEntries configEntries();
 
     /**
      * Returns the API for managing ACL tokens and policies.
      *
      * @return the ACL API
      */
-    default Acl acl() {
-        throw new UnsupportedOperationException("acl");
-    }
+    Acl acl();
 
     /**
      * Sends a request without a body to any endpoint of the HTTP API.
@@ -168,9 +158,7 @@ public interface PraetorClient extends AutoCloseable {
      * @return the response, whatever its status, except a denial because no server could resolve the token
      * @throws PraetorException if there is no response
      */
-    default RawResponse request(String method, String path, byte[] body) {
-        throw new UnsupportedOperationException("request");
-    }
+    RawResponse request(String method, String path, byte[] body);
 
     /**
      * Starts a transaction: a group of writes that are applied atomically.
@@ -215,9 +203,7 @@ public interface PraetorClient extends AutoCloseable {
      *
      * @return the view; it is closed together with this client and needs no closing of its own
      */
-    default PraetorClient stale() {
-        throw new UnsupportedOperationException("stale");
-    }
+    PraetorClient stale();
 
     /**
      * Returns a read-only view of the keys, services, nodes and config entries as they were at a past time. Its writes
@@ -231,18 +217,14 @@ public interface PraetorClient extends AutoCloseable {
      * @param time the time, by the servers' clock
      * @return the view; it is closed together with this client and needs no closing of its own
      */
-    default PraetorClient at(Instant time) {
-        throw new UnsupportedOperationException("at");
-    }
+    PraetorClient at(Instant time);
 
     /**
      * Returns the API for listing, following and undoing changes.
      *
      * @return the history API
      */
-    default History history() {
-        throw new UnsupportedOperationException("history");
-    }
+    History history();
 
     /**
      * Checks the connection to the cluster. Returns within one second and never throws.
@@ -304,9 +286,7 @@ public interface PraetorClient extends AutoCloseable {
          * @param file a file that contains the secret ID
          * @return this builder
          */
-        default Builder tokenFile(Path file) {
-            throw new UnsupportedOperationException("tokenFile");
-        }
+        Builder tokenFile(Path file);
 
         /**
          * Gets the ACL token from an auth method. The client logs in before its first request, logs in again when the
@@ -316,9 +296,7 @@ public interface PraetorClient extends AutoCloseable {
          * @param bearerToken supplies the credential, such as a JWT, for each login; it may block
          * @return this builder
          */
-        default Builder login(String authMethod, Supplier<String> bearerToken) {
-            throw new UnsupportedOperationException("login");
-        }
+        Builder login(String authMethod, Supplier<String> bearerToken);
 
         /**
          * Sets the TLS context for {@code https} addresses.
@@ -353,9 +331,7 @@ public interface PraetorClient extends AutoCloseable {
          * @param name the name, such as {@code server.dc1.consul}
          * @return this builder
          */
-        default Builder tlsServerName(String name) {
-            throw new UnsupportedOperationException("tlsServerName");
-        }
+        Builder tlsServerName(String name);
 
         /**
          * Sets the timeout of a single call. The default is 5 seconds.
@@ -387,9 +363,7 @@ public interface PraetorClient extends AutoCloseable {
          * @param metrics the listener
          * @return this builder
          */
-        default Builder metrics(Metrics metrics) {
-            throw new UnsupportedOperationException("metrics");
-        }
+        Builder metrics(Metrics metrics);
 
         /**
          * Builds the client. No agent has to be running yet.

@@ -35,9 +35,7 @@ public interface Registration extends AutoCloseable {
      * Evaluates the {@linkplain Check#heartbeat heartbeat checks} and reports their results now, instead of at the next
      * interval. Call it when the application's health has changed. Does not wait for the agent.
      */
-    default void sendHeartbeat() {
-        throw new UnsupportedOperationException("sendHeartbeat");
-    }
+    void sendHeartbeat();
 
     /**
      * Deregisters the instance, waiting at most two seconds. If no agent responds, the cluster removes the instance

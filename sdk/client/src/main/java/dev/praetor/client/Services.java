@@ -59,9 +59,7 @@ public interface Services {
      * @param lookup the service, tags and filter
      * @return the instances; empty if there are none
      */
-    default List<Instance> instances(Lookup lookup) {
-        throw new UnsupportedOperationException("instances");
-    }
+    List<Instance> instances(Lookup lookup);
 
     /**
      * Watches the healthy instances that match a lookup.
@@ -69,9 +67,7 @@ public interface Services {
      * @param lookup the service, tags and filter
      * @return a watch whose value is empty while there are no such instances
      */
-    default Watch<List<Instance>> watch(Lookup lookup) {
-        throw new UnsupportedOperationException("watch");
-    }
+    Watch<List<Instance>> watch(Lookup lookup);
 
     /**
      * Returns a client-side load balancer over the healthy instances that match a lookup.
@@ -80,9 +76,7 @@ public interface Services {
      * @param strategy the load balancing strategy
      * @return the balancer
      */
-    default Balancer balancer(Lookup lookup, Balancing strategy) {
-        throw new UnsupportedOperationException("balancer");
-    }
+    Balancer balancer(Lookup lookup, Balancing strategy);
 
     /**
      * Returns the services in the catalog that the token may read, healthy or not.
@@ -90,18 +84,14 @@ public interface Services {
      * @return the tags of each service, by service name
      * @throws RefusedException if ACLs hide all services
      */
-    default SortedMap<String, Set<String>> list() {
-        throw new UnsupportedOperationException("list");
-    }
+    SortedMap<String, Set<String>> list();
 
     /**
      * Watches the services in the catalog that the token may read, healthy or not.
      *
      * @return a watch of the tags of each service, by service name
      */
-    default Watch<SortedMap<String, Set<String>>> watchList() {
-        throw new UnsupportedOperationException("watchList");
-    }
+    Watch<SortedMap<String, Set<String>>> watchList();
 
     /**
      * Returns all instances of a service, including unhealthy ones, with their nodes and checks.
@@ -119,9 +109,7 @@ public interface Services {
      * @param lookup the service, tags and filter
      * @return the instances; empty if there are none
      */
-    default List<InstanceHealth> health(Lookup lookup) {
-        throw new UnsupportedOperationException("health");
-    }
+    List<InstanceHealth> health(Lookup lookup);
 
     /**
      * Returns all instances of all services, including unhealthy ones. This takes one request with Praetor, and one per
@@ -129,9 +117,7 @@ public interface Services {
      *
      * @return the instances by service name
      */
-    default SortedMap<String, List<InstanceHealth>> all() {
-        throw new UnsupportedOperationException("all");
-    }
+    SortedMap<String, List<InstanceHealth>> all();
 
     /**
      * Watches all instances that match a lookup, including unhealthy ones.
@@ -139,9 +125,7 @@ public interface Services {
      * @param lookup the service, tags and filter
      * @return a watch that also changes when a check's status or output does
      */
-    default Watch<List<InstanceHealth>> watchHealth(Lookup lookup) {
-        throw new UnsupportedOperationException("watchHealth");
-    }
+    Watch<List<InstanceHealth>> watchHealth(Lookup lookup);
 
     /**
      * Deregisters an instance from the client's agents. If this client registered it, closes its {@link Registration}.
@@ -150,9 +134,7 @@ public interface Services {
      * @param id the service ID, not the service name
      * @return {@code true} if the instance was registered
      */
-    default boolean deregister(String id) {
-        throw new UnsupportedOperationException("deregister");
-    }
+    boolean deregister(String id);
 
     /**
      * Puts an instance on one of the client's agents into maintenance mode, which removes it from discovery.
@@ -161,9 +143,7 @@ public interface Services {
      * @param reason the reason to show to operators; may be empty
      * @throws RefusedException if no agent knows the instance
      */
-    default void enableMaintenance(String id, String reason) {
-        throw new UnsupportedOperationException("enableMaintenance");
-    }
+    void enableMaintenance(String id, String reason);
 
     /**
      * Takes an instance out of maintenance mode.
@@ -171,7 +151,5 @@ public interface Services {
      * @param id the service ID, not the service name
      * @throws RefusedException if no agent knows the instance
      */
-    default void disableMaintenance(String id) {
-        throw new UnsupportedOperationException("disableMaintenance");
-    }
+    void disableMaintenance(String id);
 }
