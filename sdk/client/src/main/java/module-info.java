@@ -4,4 +4,9 @@ module dev.praetor.client {
     requires static org.jspecify;
 
     exports dev.praetor.client;
+
+    uses dev.praetor.client.PraetorClient.Builder;
+
+    provides dev.praetor.client.PraetorClient.Builder with
+            dev.praetor.client.core.ClientBuilder;
 }

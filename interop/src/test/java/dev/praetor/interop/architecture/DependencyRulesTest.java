@@ -175,9 +175,6 @@ final class DependencyRulesTest {
             .ignoreDependency(resideInAPackage("dev.praetor.check.."), GRPC_TRANSPORT);
 
     @ArchTest
-    static final ArchRule packagesHaveNoCycles = slices().matching("dev.praetor.(**)")
-            .should()
-            .beFreeOfCycles()
-            // The client's factory method; see docs/internals/decisions.md#the-client-shares-no-code-with-the-server.
-            .ignoreDependency("dev.praetor.client.PraetorClient", "dev.praetor.client.core.ClientBuilder");
+    static final ArchRule packagesHaveNoCycles =
+            slices().matching("dev.praetor.(**)").should().beFreeOfCycles();
 }

@@ -1,10 +1,10 @@
 package dev.praetor.client;
 
-import dev.praetor.client.core.ClientBuilder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ServiceLoader;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
@@ -56,7 +56,11 @@ public interface PraetorClient extends AutoCloseable {
      * @return a new builder
      */
     static Builder builder() {
-        return new ClientBuilder();
+        return ServiceLoader.load(Builder.class, Builder.class.getClassLoader())
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException(
+                        "The client's implementation was not found. If you repackage its jar, keep"
+                                + " META-INF/services."));
     }
 
     /**

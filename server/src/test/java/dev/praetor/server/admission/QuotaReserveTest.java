@@ -4,7 +4,6 @@ import static dev.praetor.server.admission.AdmissionCluster.ROOT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.praetor.state.receipt.Receipts;
 import dev.praetor.base.Bytes;
 import dev.praetor.gossip.cluster.CapacityTag;
 import dev.praetor.model.txn.TxnResponse;
@@ -14,6 +13,7 @@ import dev.praetor.protocol.TxnMethods;
 import dev.praetor.server.FakeGossip;
 import dev.praetor.server.TestServer.Call;
 import dev.praetor.state.kv.KeyReads;
+import dev.praetor.state.receipt.Receipts;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Map;

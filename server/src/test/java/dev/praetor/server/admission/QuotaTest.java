@@ -4,7 +4,6 @@ import static dev.praetor.server.admission.AdmissionCluster.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.praetor.state.receipt.Receipts;
 import dev.praetor.gossip.cluster.CapacityTag;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.protocol.AclMethods;
@@ -15,6 +14,7 @@ import dev.praetor.server.FakeGossip;
 import dev.praetor.server.TestRestores;
 import dev.praetor.server.TestServer.Call;
 import dev.praetor.state.catalog.CatalogReads;
+import dev.praetor.state.receipt.Receipts;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

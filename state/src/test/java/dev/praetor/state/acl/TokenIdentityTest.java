@@ -24,8 +24,7 @@ class TokenIdentityTest {
         long index = 0;
         for (String feature : version.names()) {
             machine.apply(
-                    ++index,
-                    new Command(SystemStateModule.SYSTEM_METADATA, UsedFeatures.store(new Feature(feature))));
+                    ++index, new Command(SystemStateModule.SYSTEM_METADATA, UsedFeatures.store(new Feature(feature))));
         }
         ACLToken token = new ACLTokenBuilder()
                 .accessorId("a")
