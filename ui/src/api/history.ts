@@ -100,7 +100,8 @@ export const readDiff = (selection: Selection, since: number, dc: string) =>
 /** Returns the prefixes among the selected keys that history does not record. */
 export async function readExcluded(selection: Selection, dc: string): Promise<readonly string[]> {
     const { index } = await readOnce({ ...selection, limit: 1, dc });
-    return (await readDiff(selection, index, dc)).excluded ?? [];
+    // A server without history fails with 410 only for an earlier index.
+    return (await readDiff(selection, index - 1, dc)).excluded ?? [];
 }
 
 /** A rollback changes at most this many keys, and the pages are limited in size too. */
