@@ -9,27 +9,17 @@
   </parent>
   <artifactId>praetor-bench</artifactId>
   <dependencies>
-    <!-- Only for the generator in the `fleet` package. -->
-    <dependency>
-      <groupId>dev.praetor</groupId>
-      <artifactId>praetor-gossip</artifactId>
-      <version>${project.version}</version>
-    </dependency>
     <!-- Only for the simulated agents in the `agents` package. -->
     <dependency>
       <groupId>dev.praetor</groupId>
       <artifactId>praetor-agent-client</artifactId>
       <version>${project.version}</version>
     </dependency>
-    <!-- Only for the benchmarks in the `library` package. -->
+    <!-- Only for the propagation scenario of the Java client. -->
     <dependency>
       <groupId>dev.praetor</groupId>
-      <artifactId>praetor-testing</artifactId>
+      <artifactId>praetor-client</artifactId>
       <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter-api</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.praetor</groupId>
