@@ -21,7 +21,6 @@
   </developers>
 
   <modules>
-    <module>build/format</module>
     <module>build/codec-processor</module>
     <module>build/test-support</module>
     <module>sdk/client</module>
@@ -74,17 +73,6 @@
       </properties>
     </profile>
     <profile>
-      <!-- If Maven itself runs on JDK 25, all modules share one warm, in-process compiler. -->
-      <id>maven-on-25</id>
-      <activation>
-        <jdk>[25,26)</jdk>
-      </activation>
-      <properties>
-        <praetor.toolchain>IfMatch</praetor.toolchain>
-        <praetor.compiler.fork>false</praetor.compiler.fork>
-      </properties>
-    </profile>
-    <profile>
       <id>macos</id>
       <activation>
         <os>
@@ -130,13 +118,8 @@
       </modules>
     </profile>
     <profile>
-      <!-- The format check, Error Prone and NullAway. They make compiling several times slower, so only CI enables them by default. -->
+      <!-- Error Prone and NullAway, which need the options in .mvn/jvm.config. They make compiling several times slower, so only CI enables them by default. -->
       <id>lint</id>
-      <properties>
-        <praetor.format.skip>false</praetor.format.skip>
-        <praetor.toolchain>Never</praetor.toolchain>
-        <praetor.compiler.fork>true</praetor.compiler.fork>
-      </properties>
       <build>
         <plugins>
           <plugin>
@@ -147,17 +130,6 @@
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                <arg>-J--sun-misc-unsafe-memory-access=allow</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
               </compilerArgs>
               <!-- Modules with records append the codec processor to these paths. -->
               <annotationProcessorPaths>
@@ -233,10 +205,6 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- Makes the archives reproducible, except for their startup cache. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
-    <praetor.toolchain>Never</praetor.toolchain>
-    <!-- Maven itself may run on Java 17. -->
-    <praetor.compiler.fork>true</praetor.compiler.fork>
-    <praetor.format.skip>true</praetor.format.skip>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <maven.compiler.release>25</maven.compiler.release>
     <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
@@ -636,14 +604,10 @@
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.16.0</version>
           <configuration>
-            <fork>${praetor.compiler.fork}</fork>
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
             <compilerArgs>
               <arg>-Xlint:all,-path,-processing,-serial,-this-escape,-classfile</arg>
-              <!-- A javac run is too short to benefit from the C2 compiler, which would occupy a core. -->
-              <arg>-J-XX:TieredStopAtLevel=1</arg>
-              <arg>-J-XX:+UseSerialGC</arg>
             </compilerArgs>
           </configuration>
           <executions>
@@ -833,7 +797,7 @@
         <artifactId>maven-enforcer-plugin</artifactId>
         <executions>
           <execution>
-            <id>maven-version</id>
+            <id>toolchain-versions</id>
             <inherited>false</inherited>
             <goals>
               <goal>enforce</goal>
@@ -844,26 +808,37 @@
                   <version>[3.10,)</version>
                   <message>Building Praetor requires Maven 3.10 or newer, but this is ${maven.version}. Download it from https://maven.apache.org/download.cgi.</message>
                 </requireMavenVersion>
+                <requireJavaVersion>
+                  <version>[25,26)</version>
+                  <message>Building Praetor requires JDK 25, but Maven runs on ${java.version}. Run: export JAVA_HOME=$(./praetor --jdk)</message>
+                </requireJavaVersion>
               </rules>
             </configuration>
           </execution>
         </executions>
       </plugin>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.3.0</version>
-        <executions>
-          <execution>
-            <goals>
-              <goal>select-jdk-toolchain</goal>
-            </goals>
-            <configuration>
-              <version>[25,26)</version>
-              <useJdk>${praetor.toolchain}</useJdk>
-            </configuration>
-          </execution>
-        </executions>
+        <!-- `mvn -N spotless:apply` formats all Java files, including those of the examples. -->
+        <groupId>com.diffplug.spotless</groupId>
+        <artifactId>spotless-maven-plugin</artifactId>
+        <version>3.11.0</version>
+        <inherited>false</inherited>
+        <configuration>
+          <java>
+            <includes>
+              <include>**/*.java</include>
+            </includes>
+            <excludes>
+              <exclude>**/target/generated-*/**</exclude>
+              <exclude>**/target/*classes/**</exclude>
+              <exclude>**/target/praetor/**</exclude>
+              <exclude>**/node_modules/**</exclude>
+            </excludes>
+            <palantirJavaFormat>
+              <version>${palantir-java-format.version}</version>
+            </palantirJavaFormat>
+          </java>
+        </configuration>
       </plugin>
     </plugins>
   </build>

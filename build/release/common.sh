@@ -30,9 +30,9 @@ isolated() {
     unshare "${options[@]}" bash -c 'PATH=$PATH:/usr/sbin ip link set lo up && "$@"; exit' bash "$@"
 }
 
-# Sets $maven to the command that builds the checkout with an in-process compiler and the given options.
+# Sets $maven to the command that builds the checkout with JDK 25 and the given options.
 configure_maven() {
     local jdk
     jdk=$("$root/praetor" --jdk)
-    maven=(env "JAVA_HOME=$jdk" "PATH=$jdk/bin:$PATH" mvn -B -Dpraetor.compiler.fork=false -Dpraetor.toolchain=IfMatch "$@")
+    maven=(env "JAVA_HOME=$jdk" "PATH=$jdk/bin:$PATH" mvn -B "$@")
 }
