@@ -10,7 +10,7 @@ public record CheckLog(String checkId) {
     /** Logs nothing. Servers use it, because errors quote the targets of thousands of checks. */
     public static final CheckLog SILENT = new CheckLog("");
 
-    private static final Logger log = LoggerFactory.getLogger("agent");
+    private static final Logger LOG = LoggerFactory.getLogger("agent");
 
     /**
      * @param message Consul's log message
@@ -20,6 +20,6 @@ public record CheckLog(String checkId) {
         if (equals(SILENT)) {
             return;
         }
-        log.atLevel(level).addKeyValue("check", checkId).addKeyValue(key, value).log(message);
+        LOG.atLevel(level).addKeyValue("check", checkId).addKeyValue(key, value).log(message);
     }
 }

@@ -46,7 +46,7 @@ import org.slf4j.LoggerFactory;
  * never seen a server uses the built-in values, or nobody could make it join.
  */
 public final class AccessDefaults {
-    private static final Logger log = LoggerFactory.getLogger("agent.acl");
+    private static final Logger LOG = LoggerFactory.getLogger("agent.acl");
     private static final String FILE = "server-defaults";
     private static final Duration REFRESH = Duration.ofSeconds(30);
     private static final Duration RETRY = Duration.ofSeconds(1);
@@ -213,7 +213,7 @@ public final class AccessDefaults {
                 return new Servers(true, !fields[0].equals("false"), fields[1], fields[2]);
             }
         } catch (IOException e) {
-            log.atWarn().addKeyValue("error", FileErrors.reason(e)).log("failed to read {}", file);
+            LOG.atWarn().addKeyValue("error", FileErrors.reason(e)).log("failed to read {}", file);
         }
         return new Servers(true, true, "", "");
     }
@@ -228,7 +228,7 @@ public final class AccessDefaults {
                 DurableFile.replace(
                         file, known.acls() + "," + known.aclPolicy() + "," + known.intentionPolicy() + "\n");
             } catch (IOException e) {
-                log.atWarn().addKeyValue("error", FileErrors.reason(e)).log("failed to write {}", file);
+                LOG.atWarn().addKeyValue("error", FileErrors.reason(e)).log("failed to write {}", file);
             }
         }
     }

@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Agent implements AutoCloseable {
 
-    private static final Logger log = LoggerFactory.getLogger("agent");
+    private static final Logger LOG = LoggerFactory.getLogger("agent");
 
     private final AgentContext context;
     private final LocalComponents local;
@@ -108,8 +108,8 @@ public final class Agent implements AutoCloseable {
         try {
             Agent agent = new Agent(new AgentContext(config, nodeId, tls, host, lifecycle), dnsSettings);
             lifecycle.start();
-            log.info("started state syncer");
-            log.info("Consul agent running!");
+            LOG.info("started state syncer");
+            LOG.info("Consul agent running!");
             return agent;
         } catch (StartException | RuntimeException e) {
             lifecycle.stop();
@@ -194,8 +194,8 @@ public final class Agent implements AutoCloseable {
     /** Stops everything; blocks until files are closed. Idempotent. */
     @Override
     public void close() {
-        log.info("Requesting shutdown");
+        LOG.info("Requesting shutdown");
         context.lifecycle.stop();
-        log.info("Endpoints down");
+        LOG.info("Endpoints down");
     }
 }

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  */
 final class AgentlessApiModule {
 
-    private static final Logger log = LoggerFactory.getLogger("agent");
+    private static final Logger LOG = LoggerFactory.getLogger("agent");
     private static final String FILE = "agentless-api";
 
     private final AgentContext agent;
@@ -80,7 +80,7 @@ final class AgentlessApiModule {
                 DurableFile.replace(file, Boolean.toString(current));
                 remembered = current;
             } catch (IOException failure) {
-                log.atWarn()
+                LOG.atWarn()
                         .addKeyValue("path", file)
                         .addKeyValue("error", failure.getMessage())
                         .log("Failed to save whether agentless.agent_api is on");

@@ -67,7 +67,7 @@ record ClientCore(
         LocalPermissions permissions)
         implements Core {
 
-    private static final Logger log = LoggerFactory.getLogger("agent");
+    private static final Logger LOG = LoggerFactory.getLogger("agent");
     private static final Logger clientLog = LoggerFactory.getLogger("agent.client");
 
     /** Starts forwarding RPCs. */
@@ -189,7 +189,7 @@ record ClientCore(
     @Override
     public void close() {
         clientLog.info("shutting down client");
-        log.info("consul client down");
+        LOG.info("consul client down");
         reads.close();
         peering.close();
         rebalancer.close();
@@ -197,6 +197,6 @@ record ClientCore(
         hold.close();
         connectionPool.close();
         loops.close();
-        log.info("shutdown complete");
+        LOG.info("shutdown complete");
     }
 }

@@ -35,7 +35,7 @@ record ClusterSettingsModule(
         AgentContext agent, ServerNode node, RuntimeConfig own, BackupConfig backups, String installation)
         implements LocalSettings {
 
-    private static final Logger log = LoggerFactory.getLogger("agent");
+    private static final Logger LOG = LoggerFactory.getLogger("agent");
     private static final String INSTALLATION_FILE = "installation-id";
 
     static void install(AgentContext agent) {
@@ -77,7 +77,7 @@ record ClusterSettingsModule(
             }
             return Files.readString(file);
         } catch (IOException failure) {
-            log.atWarn()
+            LOG.atWarn()
                     .addKeyValue("path", file)
                     .addKeyValue("error", failure.getMessage())
                     .log("Cannot save the installation ID, so this server's edits will not change the cluster's"
@@ -101,7 +101,7 @@ record ClusterSettingsModule(
         ClusterValues.Inherited inherited = ClusterValues.inherit(own, values);
         inherited
                 .rejected()
-                .forEach((name, error) -> log.atError()
+                .forEach((name, error) -> LOG.atError()
                         .addKeyValue("setting", name)
                         .addKeyValue("error", error)
                         .log("Cannot use a setting of the cluster"));

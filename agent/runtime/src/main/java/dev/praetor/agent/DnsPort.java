@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 /** The DNS listeners: UDP and TCP on every configured address (cli.md section 1.6). Used only by the agent's owner. */
 final class DnsPort {
 
-    private static final Logger log = LoggerFactory.getLogger("agent");
+    private static final Logger LOG = LoggerFactory.getLogger("agent");
     private static final Logger dnsLog = LoggerFactory.getLogger("agent.dns");
 
     private final DnsServer server;
@@ -88,7 +88,7 @@ final class DnsPort {
             if (network.equals("udp")) {
                 bound.add(boundAddress);
             }
-            log.atInfo()
+            LOG.atInfo()
                     .addKeyValue("address", hostPort)
                     .addKeyValue("network", network)
                     .log("Started DNS server");

@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
  */
 final class FinalHandover {
 
-    private static final Logger log = LoggerFactory.getLogger("agent.server");
+    private static final Logger LOG = LoggerFactory.getLogger("agent.server");
 
     /** Short, because the other servers may be stopping too. */
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
@@ -38,13 +38,13 @@ final class FinalHandover {
         if (consensus.members().stream().filter(member -> member.voter()).count() < 2) {
             return;
         }
-        log.info("transferring leadership before stopping");
+        LOG.info("transferring leadership before stopping");
         try {
             if (consensus.transferLeadership("").awaitOutcome() instanceof Outcome.Failure<Void>(Throwable cause)) {
-                log.atInfo().addKeyValue("error", cause.getMessage()).log("stopping without a successor");
+                LOG.atInfo().addKeyValue("error", cause.getMessage()).log("stopping without a successor");
             }
         } catch (InterruptedException timedOut) {
-            log.atInfo().addKeyValue("error", "timeout").log("stopping without a successor");
+            LOG.atInfo().addKeyValue("error", "timeout").log("stopping without a successor");
         }
     }
 }

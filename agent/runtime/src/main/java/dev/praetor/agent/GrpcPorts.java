@@ -41,7 +41,7 @@ import org.slf4j.LoggerFactory;
  */
 final class GrpcPorts {
 
-    private static final Logger log = LoggerFactory.getLogger("agent");
+    private static final Logger LOG = LoggerFactory.getLogger("agent");
     private static final String UNIX = "unix://";
 
     private final AgentContext agent;
@@ -107,7 +107,7 @@ final class GrpcPorts {
                                 ? String.valueOf(e.getMessage())
                                 : "listen tcp " + displayAddress + ": bind: " + BindErrors.reason(e));
             }
-            log.atInfo()
+            LOG.atInfo()
                     .addKeyValue("port_name", name)
                     .addKeyValue("address", displayAddress)
                     .addKeyValue("network", unix ? "unix" : "tcp")

@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
 /** Opens and logs the TCP and Unix socket listeners of the HTTP API. Used only by the agent's owner. */
 final class HttpListeners {
 
-    private static final Logger log = LoggerFactory.getLogger("agent");
+    private static final Logger LOG = LoggerFactory.getLogger("agent");
     private static final String UNIX = "unix://";
 
     /** A listener's log fields. */
@@ -167,7 +167,7 @@ final class HttpListeners {
     }
 
     private static void logListener(Listener listener, String message) {
-        log.atInfo()
+        LOG.atInfo()
                 .addKeyValue("address", listener.address())
                 .addKeyValue("network", listener.network())
                 .addKeyValue("protocol", listener.protocol())
@@ -178,7 +178,7 @@ final class HttpListeners {
     private void logStopping() {
         opened.forEach(each -> logListener(each, "Stopping server"));
         if (!opened.isEmpty()) {
-            log.info("Waiting for endpoints to shut down");
+            LOG.info("Waiting for endpoints to shut down");
         }
     }
 

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  */
 final class Lifecycle {
 
-    private static final Logger log = LoggerFactory.getLogger("agent");
+    private static final Logger LOG = LoggerFactory.getLogger("agent");
 
     /** The core starts in the background, and is available from {@code CORE} on. */
     enum Start {
@@ -117,7 +117,7 @@ final class Lifecycle {
         try {
             action.run();
         } catch (RuntimeException e) {
-            log.error("failed to stop an agent component", e);
+            LOG.error("failed to stop an agent component", e);
         }
     }
 }

@@ -60,7 +60,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class LocalComponents implements AutoCloseable {
 
-    private static final Logger log = LoggerFactory.getLogger("agent");
+    private static final Logger LOG = LoggerFactory.getLogger("agent");
 
     private final NodeIdentity node;
     private final LocalState state;
@@ -142,7 +142,7 @@ public final class LocalComponents implements AutoCloseable {
                 clusterSize);
         centralConfig = new CentralConfigWatches(node.datacenter(), state, router, tokens, clock, timers, random);
         registrar = new Registrar(node, state, checks, store, new ReadyPush(), sidecarSettings, clock);
-        state.listen(new RegistrationWarnings(state, clock, log::warn));
+        state.listen(new RegistrationWarnings(state, clock, LOG::warn));
         state.listen(new ExposedPorts(state, sidecarSettings.exposePorts()));
         state.listen(new PortRecorder(state, store, sidecarSettings.sidecarPorts()));
         criticalServices = new CriticalServiceReaper(checkSettings, state, registrar, timers, clock);
@@ -197,7 +197,7 @@ public final class LocalComponents implements AutoCloseable {
     private void warnAbout(List<ServiceDefinition> services, List<CheckDefinition> definitions) {
         DefinitionWarnings warnings = DefinitionWarnings.of(node.name(), services, definitions);
         skipped = warnings.skipped();
-        warnings.messages().forEach(message -> log.warn("{}", message));
+        warnings.messages().forEach(message -> LOG.warn("{}", message));
     }
 
     /** Returns the IDs of all local services. */

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 /** The agent's part of the service mesh: leaf certificates, proxy configuration and their endpoints. */
 record MeshModule(MeshCertificates certificates, AgentMesh proxies) {
 
-    private static final Logger log = LoggerFactory.getLogger("agent");
+    private static final Logger LOG = LoggerFactory.getLogger("agent");
 
     static MeshModule install(AgentContext agent, ApiModule http) {
         Time time = agent.host.time();
@@ -48,7 +48,7 @@ record MeshModule(MeshCertificates certificates, AgentMesh proxies) {
 
         Supplier<IntentionDefault> intentions = agent.access.defaults()::intentions;
         if (agent.config.deniesMeshWithoutAcls()) {
-            log.warn("Proxies deny connections that no intention allows, because acl.default_policy is \"deny\", even"
+            LOG.warn("Proxies deny connections that no intention allows, because acl.default_policy is \"deny\", even"
                     + " though ACLs are disabled.  Set default_intention_policy"
                     + " to \"deny\" to confirm this, or to \"allow\" to admit them");
         }

@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
 
 /** A server with {@code migration.from_consul}. No other agent loads the migration's classes. */
 final class MigrationModule {
-    private static final Logger log = LoggerFactory.getLogger("agent.server.migration");
+    private static final Logger LOG = LoggerFactory.getLogger("agent.server.migration");
 
     private final Standby standby;
     private final SettingsGuard guard;
@@ -118,7 +118,7 @@ final class MigrationModule {
 
             @Override
             public void failed(Throwable cause) {
-                log.atWarn()
+                LOG.atWarn()
                         .addKeyValue("error", cause.getMessage())
                         .log("failed to read the CA roots for client agents");
             }

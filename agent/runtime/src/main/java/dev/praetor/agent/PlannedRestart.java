@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
  */
 final class PlannedRestart {
 
-    private static final Logger log = LoggerFactory.getLogger("agent");
+    private static final Logger LOG = LoggerFactory.getLogger("agent");
 
     /** Long enough for an election. */
     private static final Duration NOTICE_TIMEOUT = Duration.ofSeconds(10);
@@ -162,14 +162,14 @@ final class PlannedRestart {
 
     private static List<String> report(String obstacle) {
         if (obstacle.isEmpty()) {
-            log.atInfo()
+            LOG.atInfo()
                     .addKeyValue("window", GoDuration.format(RestartNotice.WINDOW))
                     .log("Exiting for a planned restart; the servers keep this node healthy");
             return List.of();
         }
         String warning = "The agent exits without leaving, but its node fails unless it is back within a few seconds: "
                 + obstacle.replaceAll("\\s+", " ");
-        log.warn(warning);
+        LOG.warn(warning);
         return List.of(warning);
     }
 
@@ -203,7 +203,7 @@ final class PlannedRestart {
         try {
             if (agent.gossip.created().servers().alive().isEmpty()
                     && !found.await(agent.config.get(RpcKeys.HOLD_TIMEOUT).toNanos(), TimeUnit.NANOSECONDS)) {
-                log.warn("no server was found after the restart; starting without one");
+                LOG.warn("no server was found after the restart; starting without one");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

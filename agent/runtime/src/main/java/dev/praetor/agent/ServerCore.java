@@ -82,7 +82,7 @@ record ServerCore(
         @Nullable MigrationModule migration)
         implements Core {
 
-    private static final Logger log = LoggerFactory.getLogger("agent");
+    private static final Logger LOG = LoggerFactory.getLogger("agent");
 
     /**
      * Starts a server. Blocks while reading the Raft log.
@@ -318,12 +318,12 @@ record ServerCore(
     }
 
     private static void stop(ServerNode node, @Nullable ServerNetwork network, @Nullable MigrationModule migration) {
-        log.info("consul server down");
+        LOG.info("consul server down");
         if (migration != null) {
             migration.close();
         }
         node.close();
-        log.info("shutdown complete");
+        LOG.info("shutdown complete");
         if (network != null) {
             network.close();
         }

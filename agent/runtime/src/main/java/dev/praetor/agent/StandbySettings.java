@@ -42,7 +42,7 @@ import org.slf4j.LoggerFactory;
 
 /** The agent's part in comparing a standby's settings with Consul's. Thread-safe. */
 final class StandbySettings implements SettingsSources, SettingsGuard.Listener {
-    private static final Logger log = LoggerFactory.getLogger("agent.server.migration");
+    private static final Logger LOG = LoggerFactory.getLogger("agent.server.migration");
 
     /** Short, because a firewall may drop the connection silently. */
     private static final Duration HTTP_TIMEOUT = Duration.ofSeconds(2);
@@ -118,7 +118,7 @@ final class StandbySettings implements SettingsSources, SettingsGuard.Listener {
                 return ReportedSettings.parse(self.get("DebugConfig"));
             }
         } catch (IOException | JsonSyntaxException failure) {
-            log.atDebug()
+            LOG.atDebug()
                     .addKeyValue("server", server.name())
                     .addKeyValue("error", failure.getMessage())
                     .log("failed to read the settings of a Consul server over HTTP");
@@ -161,7 +161,7 @@ final class StandbySettings implements SettingsSources, SettingsGuard.Listener {
             Replies.await(gossip.pools().lan().leave());
             Replies.await(leftWan);
         } catch (IOException failure) {
-            log.atWarn().addKeyValue("error", failure.getMessage()).log("failed to leave the datacenter");
+            LOG.atWarn().addKeyValue("error", failure.getMessage()).log("failed to leave the datacenter");
         } finally {
             agent.host.fatal().fatal(reason, null);
         }

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 /** Runs the watches defined in the configuration. */
 final class WatchModule {
 
-    private static final Logger log = LoggerFactory.getLogger("agent");
+    private static final Logger LOG = LoggerFactory.getLogger("agent");
 
     private WatchModule() {}
 
@@ -40,7 +40,7 @@ final class WatchModule {
         List<ConfiguredWatch> configured = new ArrayList<>();
         try {
             for (Map<String, Object> each : config.settings().get(ServiceKeys.WATCHES)) {
-                configured.add(ConfiguredWatch.parse(each, log::warn));
+                configured.add(ConfiguredWatch.parse(each, LOG::warn));
             }
         } catch (WatchException e) {
             throw new StartException(errorPrefix + e.getMessage());

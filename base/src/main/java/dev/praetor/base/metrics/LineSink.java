@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class LineSink implements MetricSink {
 
-    private static final Logger log = LoggerFactory.getLogger("agent");
+    private static final Logger LOG = LoggerFactory.getLogger("agent");
 
     private static final int QUEUE_CAPACITY = 4096;
     private static final int MAX_PACKET = 1400;
@@ -120,7 +120,7 @@ public final class LineSink implements MetricSink {
             failing = false;
         } catch (IOException e) {
             if (!failing) {
-                log.atWarn()
+                LOG.atWarn()
                         .addKeyValue("address", address)
                         .addKeyValue("error", String.valueOf(e.getMessage()))
                         .log("failed to send metrics");

@@ -7,7 +7,7 @@ import org.slf4j.LoggerFactory;
 /** Runs blocking tasks in parallel, each on its own thread. Thread-safe. */
 public final class ParallelTasks {
 
-    private static final Logger log = LoggerFactory.getLogger("agent");
+    private static final Logger LOG = LoggerFactory.getLogger("agent");
 
     private ParallelTasks() {}
 
@@ -19,7 +19,7 @@ public final class ParallelTasks {
                 try {
                     task.run();
                 } catch (RuntimeException e) {
-                    log.error("failed to stop an agent component", e);
+                    LOG.error("failed to stop an agent component", e);
                 } finally {
                     running.countDown();
                 }

@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 /** One proxy's stream. Confined to the connection's event loop, except where noted. */
 final class AdsStream implements ProxyFeed.Listener, NameBudget.Holder {
 
-    private static final Logger log = LoggerFactory.getLogger("agent.envoy.xds");
+    private static final Logger LOG = LoggerFactory.getLogger("agent.envoy.xds");
 
     /** What all streams share. */
     record Context(
@@ -279,7 +279,7 @@ final class AdsStream implements ProxyFeed.Listener, NameBudget.Holder {
     private void warnOfNew(List<String> messages, List<String> before) {
         for (String message : messages) {
             if (!before.contains(message)) {
-                log.atWarn()
+                LOG.atWarn()
                         .addKeyValue("service_id", proxyId())
                         .addKeyValue("error", message)
                         .log("proxy configuration is incomplete");
@@ -341,7 +341,7 @@ final class AdsStream implements ProxyFeed.Listener, NameBudget.Holder {
     }
 
     private void end(Status error) {
-        log.atWarn()
+        LOG.atWarn()
                 .addKeyValue("service_id", proxyId())
                 .addKeyValue("error", error.message())
                 .log("closing xDS stream");

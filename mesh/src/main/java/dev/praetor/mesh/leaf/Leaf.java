@@ -39,7 +39,7 @@ final class Leaf {
     /** Certificates are backdated by this much, so a clock that goes back further may invalidate them. */
     private static final Duration BACKDATING = Duration.ofMinutes(1);
 
-    private static final Logger log = LoggerFactory.getLogger("agent.leaf-certs");
+    private static final Logger LOG = LoggerFactory.getLogger("agent.leaf-certs");
 
     /**
      * What all leaves share.
@@ -309,7 +309,7 @@ final class Leaf {
         due = now().plus(delay);
         if (certificate != null) {
             boolean overdue = RenewalSchedule.isOverdue(certificate.validAfter(), certificate.validBefore(), now());
-            log.atLevel(overdue ? Level.ERROR : Level.WARN)
+            LOG.atLevel(overdue ? Level.ERROR : Level.WARN)
                     .log(
                             "Failed to renew the leaf certificate for \"{}\", which expires at {}; retrying in {}s: {}",
                             key.name(),

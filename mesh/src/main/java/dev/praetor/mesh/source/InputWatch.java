@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  */
 final class InputWatch<R, T> implements Watch {
 
-    private static final Logger log = LoggerFactory.getLogger("agent.proxycfg");
+    private static final Logger LOG = LoggerFactory.getLogger("agent.proxycfg");
 
     private static final Duration MAX_WAIT = Duration.ofMinutes(10);
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(30);
@@ -181,7 +181,7 @@ final class InputWatch<R, T> implements Watch {
             context.tokens().suspect(token);
         }
         if (pacing.failures() == 0) {
-            log.atWarn()
+            LOG.atWarn()
                     .addKeyValue("input", key.describe())
                     .addKeyValue("error", error)
                     .log("failed to read proxy configuration; retrying");

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class AgentTokens {
 
-    private static final Logger log = LoggerFactory.getLogger("agent");
+    private static final Logger LOG = LoggerFactory.getLogger("agent");
 
     private final @Nullable Path dataDirectory;
 
@@ -93,7 +93,7 @@ public final class AgentTokens {
                                     : new StoredToken(configured, false));
                 }
                 if (fromApi != null && !configured.isEmpty()) {
-                    log.warn(
+                    LOG.warn(
                             "\"{}\" token present in both the configuration and persisted token store, using the"
                                     + " persisted token",
                             each.text());

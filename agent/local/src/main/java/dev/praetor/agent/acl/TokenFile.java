@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 /** Persists tokens in the data directory. Methods block. */
 record TokenFile(Path path) {
 
-    private static final Logger log = LoggerFactory.getLogger("agent");
+    private static final Logger LOG = LoggerFactory.getLogger("agent");
 
     static TokenFile in(Path dataDirectory) {
         return new TokenFile(dataDirectory.resolve("acl-tokens.json"));
@@ -30,7 +30,7 @@ record TokenFile(Path path) {
         } catch (NoSuchFileException none) {
             return Map.of();
         } catch (IOException | JsonException e) {
-            log.atWarn()
+            LOG.atWarn()
                     .addKeyValue("error", "failed to read tokens file \"" + path + "\": " + e.getMessage())
                     .log("unable to load persisted tokens");
             return Map.of();

@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 /** Watches one query and merges its results into the services that share it. Thread-safe. */
 final class DefaultsWatch implements BlockingQueryLoop.Listener<ServiceConfigResponse> {
 
-    private static final Logger log = LoggerFactory.getLogger("agent");
+    private static final Logger LOG = LoggerFactory.getLogger("agent");
 
     private final DefaultsQuery query;
     private final LocalState state;
@@ -63,7 +63,7 @@ final class DefaultsWatch implements BlockingQueryLoop.Listener<ServiceConfigRes
     @Override
     public void failed(Throwable cause) {
         if (!failing) {
-            log.atWarn()
+            LOG.atWarn()
                     .addKeyValue("service", query.request().name())
                     .addKeyValue("error", cause.getMessage())
                     .log("Failed to read central service configuration, will retry");

@@ -41,7 +41,7 @@ import org.slf4j.LoggerFactory;
 /** Creates check runners from definitions. Thread-safe if the random generator is. */
 public final class CheckFactory {
 
-    private static final Logger log = LoggerFactory.getLogger("agent");
+    private static final Logger LOG = LoggerFactory.getLogger("agent");
 
     private final CheckSettings settings;
     private final NodeIdentity node;
@@ -205,7 +205,7 @@ public final class CheckFactory {
     }
 
     private static void warn(LocalCheck check, String message, Duration minimum) {
-        log.atWarn()
+        LOG.atWarn()
                 .addKeyValue("check", check.id())
                 .addKeyValue("minimum_interval", GoDuration.format(minimum))
                 .log(message);

@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 /** Writes check results to the local state. Thread-safe. */
 final class CheckResultWriter {
 
-    private static final Logger log = LoggerFactory.getLogger("agent");
+    private static final Logger LOG = LoggerFactory.getLogger("agent");
 
     private final LocalState state;
     private final Clock clock;
@@ -40,9 +40,9 @@ final class CheckResultWriter {
     void report(LocalCheck origin, CheckUpdate update) {
         CheckResult shown = update.shown();
         if (shown != null && shown.status().equals(HealthCheck.CRITICAL)) {
-            log.atWarn().addKeyValue("check", origin.id()).log("Check is now critical");
+            LOG.atWarn().addKeyValue("check", origin.id()).log("Check is now critical");
         } else if (shown != null) {
-            log.atDebug()
+            LOG.atDebug()
                     .addKeyValue("check", origin.id())
                     .addKeyValue("status", shown.status())
                     .log("Check status updated");
@@ -60,7 +60,7 @@ final class CheckResultWriter {
             return same ? snapshot : snapshot.with(next);
         });
         if (changed && shown == null && update.suspicion() != null) {
-            log.atInfo().addKeyValue("check", origin.id()).log("Check is now suspect");
+            LOG.atInfo().addKeyValue("check", origin.id()).log("Check is now suspect");
         }
     }
 
@@ -80,7 +80,7 @@ final class CheckResultWriter {
      * is unknown.
      */
     void reject(LocalCheck origin, String reason) {
-        log.atWarn()
+        LOG.atWarn()
                 .addKeyValue("check", origin.id())
                 .addKeyValue("reason", reason)
                 .log("Check is not allowed to run");

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class CriticalServiceReaper implements AutoCloseable {
 
-    private static final Logger log = LoggerFactory.getLogger("agent");
+    private static final Logger LOG = LoggerFactory.getLogger("agent");
 
     /** A service to deregister and the check that caused it. */
     record Overdue(String serviceId, String checkId, Duration allowed) {}
@@ -65,7 +65,7 @@ public final class CriticalServiceReaper implements AutoCloseable {
     }
 
     private static void log(Overdue overdue) {
-        log.atInfo()
+        LOG.atInfo()
                 .addKeyValue("service", overdue.serviceId())
                 .addKeyValue("check", overdue.checkId())
                 .addKeyValue("timeout", GoDuration.format(overdue.allowed()))

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  */
 final class OverdueReporter {
 
-    private static final Logger log = LoggerFactory.getLogger("agent");
+    private static final Logger LOG = LoggerFactory.getLogger("agent");
 
     /** Consul's servers lack the method, and an agent without a token lacks the permission. Both log each call. */
     private static final Duration PAUSE_AFTER_REJECTION = Duration.ofMinutes(1);
@@ -95,7 +95,7 @@ final class OverdueReporter {
 
     private void sent(Outcome<?> outcome) {
         if (outcome instanceof Outcome.Failure<?>(Throwable cause)) {
-            log.atDebug().addKeyValue("error", cause.getMessage()).log("failed to report overdue probes");
+            LOG.atDebug().addKeyValue("error", cause.getMessage()).log("failed to report overdue probes");
             ErrorCode code = ErrorCode.of(cause);
             if (code == ErrorCode.UNKNOWN_METHOD || code.isDenial()) {
                 timers.schedule(PAUSE_AFTER_REJECTION, this::resume);

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  */
 final class PeriodicCheck implements RunningCheck {
 
-    private static final Logger log = LoggerFactory.getLogger("agent");
+    private static final Logger LOG = LoggerFactory.getLogger("agent");
 
     private final LocalCheck check;
     private final Prober prober;
@@ -152,7 +152,7 @@ final class PeriodicCheck implements RunningCheck {
         try {
             return chosen.probe();
         } catch (RuntimeException | Error cause) {
-            log.atError()
+            LOG.atError()
                     .setCause(cause)
                     .addKeyValue("check", check.id())
                     .addKeyValue("error", cause)

@@ -37,7 +37,7 @@ final class PortWatcher implements AutoCloseable {
     /** A failure may pass, as a lack of file descriptors does. */
     static final Duration RETRY_DELAY = Duration.ofMinutes(1);
 
-    private static final Logger log = LoggerFactory.getLogger("agent");
+    private static final Logger LOG = LoggerFactory.getLogger("agent");
 
     interface Opener {
         /** May block. */
@@ -202,7 +202,7 @@ final class PortWatcher implements AutoCloseable {
     private void warnOnce(Throwable cause) {
         if (!warned) {
             warned = true;
-            log.atWarn()
+            LOG.atWarn()
                     .addKeyValue("error", cause.getMessage())
                     .log("Cannot list the listening ports, so checks notice a crash or restart only at their next"
                             + " interval. In a sandbox, allow AF_NETLINK sockets");

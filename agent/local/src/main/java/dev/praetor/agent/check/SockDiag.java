@@ -40,7 +40,7 @@ final class SockDiag implements ListenerTable {
         }
     }
 
-    private static final Logger log = LoggerFactory.getLogger("agent");
+    private static final Logger LOG = LoggerFactory.getLogger("agent");
 
     private static final int AF_INET = 2;
     private static final int AF_INET6 = 10;
@@ -256,7 +256,7 @@ final class SockDiag implements ListenerTable {
         try {
             check("close", (int) Libc.CLOSE.invokeExact(errno, descriptor));
         } catch (Throwable cause) {
-            log.atDebug().addKeyValue("error", cause).log("Failed to close the sock_diag socket");
+            LOG.atDebug().addKeyValue("error", cause).log("Failed to close the sock_diag socket");
         }
     }
 }

@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class UserEvents implements EventReceiver {
 
-    private static final Logger log = LoggerFactory.getLogger("agent");
+    private static final Logger LOG = LoggerFactory.getLogger("agent");
 
     /** The remote exec event, which is never listed. */
     private static final String REMOTE_EXECUTION = "_rexec";
@@ -41,7 +41,7 @@ public final class UserEvents implements EventReceiver {
     private volatile EventList list = EventList.EMPTY;
     private volatile @Unsigned long clock = 1;
     private volatile Consumer<UserEvent> remoteExec =
-            event -> log.atWarn().addKeyValue("event_name", event.name()).log("ignoring remote exec event, disabled.");
+            event -> LOG.atWarn().addKeyValue("event_name", event.name()).log("ignoring remote exec event, disabled.");
 
     /**
      * Creates an empty event store.
@@ -114,7 +114,7 @@ public final class UserEvents implements EventReceiver {
             return;
         }
         if (name.startsWith(EventNames.PREFIX) && !name.equals(EventNames.NEW_LEADER)) {
-            log.atWarn().addKeyValue("event", name).log("Unhandled local event");
+            LOG.atWarn().addKeyValue("event", name).log("Unhandled local event");
         }
     }
 
@@ -126,14 +126,14 @@ public final class UserEvents implements EventReceiver {
                 return;
             }
         } catch (MsgpackException | GoParseException malformed) {
-            log.atError().addKeyValue("error", malformed.getMessage()).log("failed to process user event");
+            LOG.atError().addKeyValue("error", malformed.getMessage()).log("failed to process user event");
             return;
         }
         if (event.name().equals(REMOTE_EXECUTION)) {
             remoteExec.accept(event);
             return;
         }
-        log.atDebug()
+        LOG.atDebug()
                 .addKeyValue("event_name", event.name())
                 .addKeyValue("event_id", event.id())
                 .log("new event");

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class RpcRateLimiter {
 
-    private static final Logger log = LoggerFactory.getLogger("agent.server.rpc-rate-limit");
+    private static final Logger LOG = LoggerFactory.getLogger("agent.server.rpc-rate-limit");
 
     private static final int BURST_SECONDS = 10;
 
@@ -104,7 +104,7 @@ public final class RpcRateLimiter {
                         new Label("op", method),
                         new Label("mode", mode.name().toLowerCase(Locale.ROOT)))
                 .increment();
-        log.atDebug()
+        LOG.atDebug()
                 .addKeyValue("rpc", method)
                 .addKeyValue("source_addr", source)
                 .addKeyValue("limit_type", type)

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ExposedPorts implements LocalState.Listener {
 
-    private static final Logger log = LoggerFactory.getLogger("agent");
+    private static final Logger LOG = LoggerFactory.getLogger("agent");
 
     private final LocalState state;
     private final PortRange range;
@@ -109,7 +109,7 @@ public final class ExposedPorts implements LocalState.Listener {
         }
         int port = range.lowestFree(used);
         if (port == 0) {
-            log.atWarn()
+            LOG.atWarn()
                     .addKeyValue("check", check.id())
                     .log("No port is free between ports.expose_min_port and ports.expose_max_port; the check runs"
                             + " without the proxy");

@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class FileStore implements DefinitionStore, AutoCloseable {
 
-    private static final Logger log = LoggerFactory.getLogger("agent");
+    private static final Logger LOG = LoggerFactory.getLogger("agent");
 
     /** The most that every disk writes atomically. */
     private static final int SECTOR_BYTES = 512;
@@ -88,7 +88,7 @@ public final class FileStore implements DefinitionStore, AutoCloseable {
             try {
                 apply(change);
             } catch (IOException cause) {
-                log.atError().setCause(cause).log("failed to persist {}", change);
+                LOG.atError().setCause(cause).log("failed to persist {}", change);
                 if (failure == null) {
                     failure = new UncheckedIOException("failed persisting definition: " + cause.getMessage(), cause);
                 }
@@ -198,7 +198,7 @@ public final class FileStore implements DefinitionStore, AutoCloseable {
                 PrivateFiles.write(file, content);
             }
         } catch (IOException cause) {
-            log.atWarn()
+            LOG.atWarn()
                     .addKeyValue("file", file)
                     .addKeyValue("error", FileErrors.reason(cause))
                     .log("failed to save the owner of a check");
@@ -262,7 +262,7 @@ public final class FileStore implements DefinitionStore, AutoCloseable {
         } catch (NoSuchFileException absent) {
             return AssignedPorts.NONE;
         } catch (IOException | JsonException cause) {
-            log.atWarn()
+            LOG.atWarn()
                     .addKeyValue("file", ports)
                     .addKeyValue("error", cause instanceof IOException io ? FileErrors.reason(io) : cause.getMessage())
                     .log("failed to read the assigned ports; sidecars and exposed checks may get other ports");
@@ -307,7 +307,7 @@ public final class FileStore implements DefinitionStore, AutoCloseable {
                             + ". Make it readable, or delete it and register the affected service or check again",
                     cause);
         }
-        log.atWarn()
+        LOG.atWarn()
                 .addKeyValue("file", path)
                 .addKeyValue("error", FileErrors.reason(cause))
                 .log("skipping an unreadable file");
@@ -320,7 +320,7 @@ public final class FileStore implements DefinitionStore, AutoCloseable {
         } catch (IOException cause) {
             reportUnreadable(file, cause);
         } catch (JsonException cause) {
-            log.atError()
+            LOG.atError()
                     .addKeyValue("file", file)
                     .addKeyValue("error", cause.getMessage())
                     .log(

@@ -45,7 +45,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Registrar {
 
-    private static final Logger log = LoggerFactory.getLogger("agent");
+    private static final Logger LOG = LoggerFactory.getLogger("agent");
 
     private final NodeIdentity node;
     private final LocalState state;
@@ -305,7 +305,7 @@ public final class Registrar {
             unsaved.add(snapshot, made.ids());
             return made;
         });
-        SharedCheckIds.inChange(before, change).forEach(warning -> log.warn("{}", warning));
+        SharedCheckIds.inChange(before, change).forEach(warning -> LOG.warn("{}", warning));
         PendingReply<Done> settled = new PendingReply<>();
         store.write(change.puts(change.after())).whenDone(written -> {
             Reply<Done> cleanup = written instanceof Outcome.Success<Done> ? keep(change) : undo();

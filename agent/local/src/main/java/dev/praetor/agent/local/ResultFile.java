@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ResultFile {
 
-    private static final Logger log = LoggerFactory.getLogger("agent");
+    private static final Logger LOG = LoggerFactory.getLogger("agent");
 
     private final Path file;
 
@@ -70,7 +70,7 @@ public final class ResultFile {
     }
 
     private void warn(String message, Exception cause) {
-        log.atWarn()
+        LOG.atWarn()
                 .addKeyValue("file", file)
                 .addKeyValue("error", cause.getMessage())
                 .log(message);

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 /** Sends this node's network coordinate to the servers every 15 to 30 s (semantics.md 7.2). Thread-safe. */
 public final class CoordinateSender implements AutoCloseable {
 
-    private static final Logger log = LoggerFactory.getLogger("agent");
+    private static final Logger LOG = LoggerFactory.getLogger("agent");
     private static final Duration INTERVAL = Duration.ofSeconds(15);
 
     private final NodeIdentity node;
@@ -85,9 +85,9 @@ public final class CoordinateSender implements AutoCloseable {
         if (outcome instanceof Outcome.Failure<RpcResponse<Nothing>>(Throwable cause)) {
             AclDenial denial = AclDenial.of(cause);
             if (denial == null) {
-                log.atError().addKeyValue("error", cause.getMessage()).log("Coordinate update error");
+                LOG.atError().addKeyValue("error", cause.getMessage()).log("Coordinate update error");
             } else {
-                log.atWarn().addKeyValue("accessorID", denial.accessor()).log("Coordinate update blocked by ACLs");
+                LOG.atWarn().addKeyValue("accessorID", denial.accessor()).log("Coordinate update blocked by ACLs");
             }
         }
         start();

@@ -24,7 +24,7 @@ record RemoteMaintenance(
         Function<MaintenanceOrder, Reply<Boolean>> change,
         BiPredicate<String, Duration> passedWithin) {
 
-    private static final Logger log = LoggerFactory.getLogger("agent");
+    private static final Logger LOG = LoggerFactory.getLogger("agent");
 
     /**
      * Handles the orders in a sync round's read, and then reads the catalog again, because claims change it. Orders in
@@ -63,7 +63,7 @@ record RemoteMaintenance(
     private void apply(MaintenanceOrder order) {
         change.apply(order)
                 .map(saved -> {
-                    log.atInfo()
+                    LOG.atInfo()
                             .addKeyValue("service", order.serviceId())
                             .addKeyValue("enable", order.enable())
                             .log("Maintenance mode was set remotely");
@@ -76,7 +76,7 @@ record RemoteMaintenance(
     }
 
     private static Reply<Boolean> logFailure(MaintenanceOrder order, Throwable cause) {
-        log.atWarn()
+        LOG.atWarn()
                 .addKeyValue("service", order.serviceId())
                 .addKeyValue("error", cause.getMessage())
                 .log("Failed to complete a remote maintenance request");

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  */
 final class RemovedServices {
 
-    private static final Logger log = LoggerFactory.getLogger("agent");
+    private static final Logger LOG = LoggerFactory.getLogger("agent");
 
     private final LocalState local;
     private final CatalogCalls catalog;
@@ -58,19 +58,19 @@ final class RemovedServices {
 
     private static void log(LocalService removed) {
         if (removed.origin() == Origin.CONFIG) {
-            log.atWarn()
+            LOG.atWarn()
                     .addKeyValue("service", removed.id())
                     .log("Service was deregistered remotely but is defined in a configuration file: it returns at"
                             + " the next reload or start");
             return;
         }
-        log.atInfo().addKeyValue("service", removed.id()).log("Service was deregistered remotely");
+        LOG.atInfo().addKeyValue("service", removed.id()).log("Service was deregistered remotely");
     }
 
     /** On failure, the servers report the removal again in the next full sync. */
     private static void log(String id, Outcome<Nothing> response) {
         if (response instanceof Outcome.Failure<Nothing>(Throwable cause)) {
-            log.atWarn()
+            LOG.atWarn()
                     .addKeyValue("service", id)
                     .addKeyValue("error", cause.getMessage())
                     .log("Failed to confirm a service removal to the servers");

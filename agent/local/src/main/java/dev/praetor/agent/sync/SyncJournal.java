@@ -19,7 +19,7 @@ import org.slf4j.event.Level;
  */
 record SyncJournal(String nodeId, AclObserver observer) {
 
-    private static final Logger log = LoggerFactory.getLogger("agent");
+    private static final Logger LOG = LoggerFactory.getLogger("agent");
     private static final Logger syncLog = LoggerFactory.getLogger("agent.anti_entropy");
 
     static void transition(String message, String reason) {
@@ -28,21 +28,21 @@ record SyncJournal(String nodeId, AclObserver observer) {
 
     /** After a full sync, logs the entries that are already in sync at debug level. */
     void compared(SyncPlan plan, LocalSnapshot local) {
-        if (!log.isDebugEnabled()) {
+        if (!LOG.isDebugEnabled()) {
             return;
         }
         Set<Entry> outOfSync = plan.outOfSync();
         if (!outOfSync.contains(Entry.NODE)) {
-            log.debug("Node info in sync");
+            LOG.debug("Node info in sync");
         }
         for (String id : local.services().keySet()) {
             if (!outOfSync.contains(Entry.ofService(id))) {
-                log.atDebug().addKeyValue("service", id).log("Service in sync");
+                LOG.atDebug().addKeyValue("service", id).log("Service in sync");
             }
         }
         for (String id : local.checks().keySet()) {
             if (!outOfSync.contains(Entry.ofCheck(id))) {
-                log.atDebug().addKeyValue("check", id).log("Check in sync");
+                LOG.atDebug().addKeyValue("check", id).log("Check in sync");
             }
         }
     }
@@ -55,9 +55,9 @@ record SyncJournal(String nodeId, AclObserver observer) {
         AclDenial denial = AclDenial.of(cause);
         if (step instanceof SyncStep.ReportHealth) {
             // The rejection that caused it has been logged, and Consul's servers know no reports.
-            log.atDebug().addKeyValue("error", cause.getMessage()).log("{} failed.", describe(step));
+            LOG.atDebug().addKeyValue("error", cause.getMessage()).log("{} failed.", describe(step));
         } else if (denial == null) {
-            log.atWarn().addKeyValue("error", cause.getMessage()).log("{} failed.", describe(step));
+            LOG.atWarn().addKeyValue("error", cause.getMessage()).log("{} failed.", describe(step));
         } else {
             blocked(step, denial);
         }
@@ -65,19 +65,19 @@ record SyncJournal(String nodeId, AclObserver observer) {
 
     void succeeded(SyncStep step) {
         switch (step) {
-            case SyncStep.PushNode() -> log.info("Synced node info");
+            case SyncStep.PushNode() -> LOG.info("Synced node info");
             case SyncStep.PushService(LocalService service, var checks) ->
-                log.atInfo().addKeyValue("service", service.id()).log("Synced service");
+                LOG.atInfo().addKeyValue("service", service.id()).log("Synced service");
             case SyncStep.PushCheck(LocalCheck check) ->
-                log.atInfo().addKeyValue("check", check.id()).log("Synced check");
+                LOG.atInfo().addKeyValue("check", check.id()).log("Synced check");
             case SyncStep.DropService(String id) ->
-                log.atInfo().addKeyValue("service", id).log("Deregistered service");
+                LOG.atInfo().addKeyValue("service", id).log("Deregistered service");
             case SyncStep.DropCheck(String id) ->
-                log.atLevel(StandIn.isId(id) || id.startsWith(HealthCheck.SUSPICION) ? Level.DEBUG : Level.INFO)
+                LOG.atLevel(StandIn.isId(id) || id.startsWith(HealthCheck.SUSPICION) ? Level.DEBUG : Level.INFO)
                         .addKeyValue("check", id)
                         .log("Deregistered check");
             case SyncStep.ReportHealth report ->
-                log.atWarn()
+                LOG.atWarn()
                         .addKeyValue("service", report.serviceId())
                         .log("Synced only the health of a rejected registration. Run praetor doctor for the reason");
         }
@@ -100,7 +100,7 @@ record SyncJournal(String nodeId, AclObserver observer) {
 
     private void blocked(String action, String metric, String key, String id, AclDenial denial) {
         observer.blocked(metric);
-        log.atWarn()
+        LOG.atWarn()
                 .addKeyValue(key, id)
                 .addKeyValue("accessorID", denial.accessor())
                 .log("{} blocked by ACLs", action);

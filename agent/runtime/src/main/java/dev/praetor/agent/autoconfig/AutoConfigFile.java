@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 /** {@code auto-config.json}: the last response with the current certificate and its key, in Consul's format. */
 final class AutoConfigFile {
 
-    private static final Logger log = LoggerFactory.getLogger("agent.auto_config");
+    private static final Logger LOG = LoggerFactory.getLogger("agent.auto_config");
 
     private final @Nullable Path path;
 
@@ -42,9 +42,9 @@ final class AutoConfigFile {
             }
         } catch (IOException | TlsException | RuntimeException e) {
             // The message may quote the file, which holds secrets.
-            log.atDebug().addKeyValue("cause", e.getClass().getSimpleName()).log("Failed to read auto-config.json");
+            LOG.atDebug().addKeyValue("cause", e.getClass().getSimpleName()).log("Failed to read auto-config.json");
         }
-        log.atWarn().addKeyValue("path", path).log("The persisted configuration is unusable; requesting a new one");
+        LOG.atWarn().addKeyValue("path", path).log("The persisted configuration is unusable; requesting a new one");
         return null;
     }
 
@@ -57,7 +57,7 @@ final class AutoConfigFile {
             out.any(ProtoJson.toTree(AutoConfigProto.RESPONSE, response));
             PrivateFiles.write(path, out.toByteArray());
         } catch (IOException e) {
-            log.atError()
+            LOG.atError()
                     .addKeyValue("path", path)
                     .addKeyValue("error", e.getMessage())
                     .log("Failed to persist the configuration; the next start will need a valid intro token");

@@ -54,7 +54,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ClientEnrollment implements AutoCloseable {
 
-    private static final Logger log = LoggerFactory.getLogger("agent.auto_config");
+    private static final Logger LOG = LoggerFactory.getLogger("agent.auto_config");
 
     private final RuntimeConfig config;
     private final AgentTls tls;
@@ -123,7 +123,7 @@ public final class ClientEnrollment implements AutoCloseable {
             request(tokens::ofAgent, needed);
         }
         if (stored != null && response == null) {
-            log.info("Using the persisted auto-config settings");
+            LOG.info("Using the persisted auto-config settings");
             response = stored;
             use(stored.certificates());
         }
@@ -140,7 +140,7 @@ public final class ClientEnrollment implements AutoCloseable {
     /** Gives up if a corrected clock makes the old certificate valid, because the intro token may have expired. */
     private void request(Supplier<String> token, BooleanSupplier needed) throws InterruptedException, TlsException {
         if (current.issuedCert().certPem().isEmpty() && tls.internalCas().isEmpty()) {
-            log.warn("No ca_file or ca_path is set, so the server that issues the first certificate is not verified");
+            LOG.warn("No ca_file or ca_path is set, so the server that issues the first certificate is not verified");
         }
         LeafRequest leaf = LeafRequest.generate(key.id(SpiffeId.Agent.UNKNOWN_HOST), key.dnsNames(), key.addresses());
         SignedResponse signed;
@@ -167,7 +167,7 @@ public final class ClientEnrollment implements AutoCloseable {
                         .build(),
                 signed.connectCaRoots()));
         persist();
-        log.info("automatically upgraded to TLS");
+        LOG.info("automatically upgraded to TLS");
     }
 
     /** Stores the {@code auto_config} response with the current certificate and roots. */
@@ -223,7 +223,7 @@ public final class ClientEnrollment implements AutoCloseable {
                     try {
                         update.apply(value);
                     } catch (TlsException e) {
-                        log.atError()
+                        LOG.atError()
                                 .addKeyValue("error", e.getMessage())
                                 .log("Failed to update the agent certificate");
                     }
@@ -248,7 +248,7 @@ public final class ClientEnrollment implements AutoCloseable {
         if (!issued.certPem().equals(current.issuedCert().certPem())) {
             use(with(current, issued, current.connectCaRoots()));
             persist();
-            log.atInfo().addKeyValue("expires", issued.validBefore()).log("Renewed the agent certificate");
+            LOG.atInfo().addKeyValue("expires", issued.validBefore()).log("Renewed the agent certificate");
         }
     }
 
@@ -258,11 +258,11 @@ public final class ClientEnrollment implements AutoCloseable {
         }
         submit(() -> {
             try {
-                log.warn("The agent certificate has expired or is not valid yet; requesting a new one without it");
+                LOG.warn("The agent certificate has expired or is not valid yet; requesting a new one without it");
                 request(token, () -> !isValid(current));
                 leaves.adopt(key, current.issuedCert(), current.connectCaRoots());
             } catch (TlsException e) {
-                log.atError().addKeyValue("error", e.getMessage()).log("Failed to replace the agent certificate");
+                LOG.atError().addKeyValue("error", e.getMessage()).log("Failed to replace the agent certificate");
             } catch (InterruptedException closing) {
                 Thread.currentThread().interrupt();
             } finally {

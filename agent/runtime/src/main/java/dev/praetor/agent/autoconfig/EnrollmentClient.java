@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
 /** Calls an enrollment method on each configured server until one succeeds. Blocks. */
 final class EnrollmentClient {
 
-    private static final Logger log = LoggerFactory.getLogger("agent.auto_config");
+    private static final Logger LOG = LoggerFactory.getLogger("agent.auto_config");
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(500), Duration.ofMinutes(1));
 
@@ -79,7 +79,7 @@ final class EnrollmentClient {
         try {
             request = MsgpackWriter.encode(requests.create(), method.requestCodec());
         } catch (IOException e) {
-            log.atError().addKeyValue("error", e.getMessage()).log("Failed to build the " + method.name() + " request");
+            LOG.atError().addKeyValue("error", e.getMessage()).log("Failed to build the " + method.name() + " request");
             return null;
         }
         for (InetSocketAddress address : resolve()) {
@@ -92,7 +92,7 @@ final class EnrollmentClient {
                     return response;
                 }
                 case Outcome.Failure<R>(Throwable cause) ->
-                    log.atError()
+                    LOG.atError()
                             .addKeyValue("addr", server.hostAndPort())
                             .addKeyValue("error", cause.getMessage())
                             .log(method.name() + " RPC failed");
@@ -109,7 +109,7 @@ final class EnrollmentClient {
                     addresses.add(new InetSocketAddress(address, Integer.parseInt(server.port())));
                 }
             } catch (UnknownHostException | IllegalArgumentException e) {
-                log.atWarn()
+                LOG.atWarn()
                         .addKeyValue("addr", GoHostPort.join(server.host(), server.port()))
                         .addKeyValue("error", e.getMessage())
                         .log("Failed to resolve a server address");

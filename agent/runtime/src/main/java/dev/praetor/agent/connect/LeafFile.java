@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class LeafFile {
 
-    private static final Logger log = LoggerFactory.getLogger("agent.leaf-certs");
+    private static final Logger LOG = LoggerFactory.getLogger("agent.leaf-certs");
 
     private final Path file;
 
@@ -62,6 +62,6 @@ public final class LeafFile {
     }
 
     private void warn(String message, String error) {
-        log.atWarn().addKeyValue("file", file).addKeyValue("error", error).log(message);
+        LOG.atWarn().addKeyValue("file", file).addKeyValue("error", error).log(message);
     }
 }

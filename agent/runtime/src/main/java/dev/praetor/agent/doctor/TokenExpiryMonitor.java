@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
  * from {@code init} or {@code join} is not among them, because the agent replaces it. Thread-safe.
  */
 public final class TokenExpiryMonitor {
-    private static final Logger log = LoggerFactory.getLogger("agent");
+    private static final Logger LOG = LoggerFactory.getLogger("agent");
 
     /** Each check can cost a client agent an RPC per token. */
     private static final Duration INTERVAL = Duration.ofMinutes(5);
@@ -121,7 +121,7 @@ public final class TokenExpiryMonitor {
         if (expiry == null) {
             expiries.remove(kind);
         } else if (!expiry.equals(expiries.put(kind, expiry))) {
-            log.warn("{}; replace it with: praetor acl set-agent-token {} SECRET", describe(kind, expiry), kind.text());
+            LOG.warn("{}; replace it with: praetor acl set-agent-token {} SECRET", describe(kind, expiry), kind.text());
         }
         return Reply.done();
     }

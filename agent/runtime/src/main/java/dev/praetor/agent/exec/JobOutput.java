@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
  */
 final class JobOutput implements ProcessStreams.OutputConsumer {
 
-    private static final Logger log = LoggerFactory.getLogger("agent");
+    private static final Logger LOG = LoggerFactory.getLogger("agent");
 
     private static final int CHUNK_BYTES = 4096;
 
@@ -58,7 +58,7 @@ final class JobOutput implements ProcessStreams.OutputConsumer {
             keys.write(String.format("out/%05x", chunks++), chunk);
         } catch (IOException e) {
             failed = true;
-            log.atError().addKeyValue("error", e.getMessage()).log("failed to write output for remote exec job");
+            LOG.atError().addKeyValue("error", e.getMessage()).log("failed to write output for remote exec job");
         } catch (InterruptedException e) {
             failed = true;
             Thread.currentThread().interrupt();

@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class RemoteExec {
 
-    private static final Logger log = LoggerFactory.getLogger("agent");
+    private static final Logger LOG = LoggerFactory.getLogger("agent");
 
     private static final int MAX_JOBS = 64;
 
@@ -71,7 +71,7 @@ public final class RemoteExec {
 
     private void start(UserEvent event) {
         if (!slots.tryAcquire()) {
-            log.atError()
+            LOG.atError()
                     .addKeyValue("event_id", event.id())
                     .addKeyValue("limit", MAX_JOBS)
                     .log("ignoring remote exec event, too many jobs are running");
@@ -81,7 +81,7 @@ public final class RemoteExec {
             try {
                 handle(event);
             } catch (IOException | JsonException e) {
-                log.atError()
+                LOG.atError()
                         .addKeyValue("event_id", event.id())
                         .addKeyValue("error", e.getMessage())
                         .log("remote exec job failed");
@@ -99,19 +99,19 @@ public final class RemoteExec {
         JobKeys keys = new JobKeys(router, node.datacenter(), node.name(), token, location);
         Bytes job = keys.readJob();
         if (job == null) {
-            log.atDebug().addKeyValue("event_id", event.id()).log("remote exec aborted, job spec missing");
+            LOG.atDebug().addKeyValue("event_id", event.id()).log("remote exec aborted, job spec missing");
             return;
         }
         ExecSpec spec = JsonReader.decode(job.array(), ExecSpecCodec.INSTANCE, JsonMode.LENIENT);
         keys.write("ack", new byte[0]);
         // The command line may hold secrets.
-        log.atInfo().addKeyValue("event_id", event.id()).log("running remote exec job");
+        LOG.atInfo().addKeyValue("event_id", event.id()).log("running remote exec job");
         JobOutput output = new JobOutput(keys);
         int exitCode;
         try {
             exitCode = run(spec, output);
         } catch (IOException e) {
-            log.atWarn().addKeyValue("error", e.getMessage()).log("failed to start remote exec job");
+            LOG.atWarn().addKeyValue("error", e.getMessage()).log("failed to start remote exec job");
             exitCode = FAILED;
         }
         keys.write("exit", Integer.toString(exitCode).getBytes(StandardCharsets.US_ASCII));

@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  */
 final class CertificateRenewal implements Routine {
 
-    private static final Logger log = LoggerFactory.getLogger("agent.enrollment");
+    private static final Logger LOG = LoggerFactory.getLogger("agent.enrollment");
 
     /** Bounds the delay after a clock change or a suspended machine. */
     private static final Duration MAX_DELAY = Duration.ofSeconds(10);
@@ -110,7 +110,7 @@ final class CertificateRenewal implements Routine {
         renewed = true;
         Certificate certificate = Certificate.parse(chain);
         loadFiles();
-        log.atInfo().addKeyValue("expires", certificate.notAfter()).log("renewed the agent's certificate");
+        LOG.atInfo().addKeyValue("expires", certificate.notAfter()).log("renewed the agent's certificate");
         return certificate;
     }
 

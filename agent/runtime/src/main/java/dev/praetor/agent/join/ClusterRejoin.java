@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ClusterRejoin implements Routine {
 
-    private static final Logger log = LoggerFactory.getLogger("agent.enrollment");
+    private static final Logger LOG = LoggerFactory.getLogger("agent.enrollment");
     private static final Duration INTERVAL = Duration.ofSeconds(1);
     private static final int MAX_BACKOFF_FACTOR = 15;
 
@@ -115,7 +115,7 @@ final class ClusterRejoin implements Routine {
         if (wan != null) {
             wan.replaceKeys(wan.keys(), keys).await();
         }
-        log.atInfo().addKeyValue("server", source.address()).log("received the current gossip keys");
+        LOG.atInfo().addKeyValue("server", source.address()).log("received the current gossip keys");
         return true;
     }
 

@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class EnrolledIdentity implements PreviousIdentity {
 
-    private static final Logger log = LoggerFactory.getLogger("agent.enrollment");
+    private static final Logger LOG = LoggerFactory.getLogger("agent.enrollment");
 
     /** Every renewal puts the advertise address first in the certificate. */
     @Override
@@ -81,7 +81,7 @@ public final class EnrolledIdentity implements PreviousIdentity {
                 files.writeNodeName(name);
             }
         } catch (IOException e) {
-            log.atWarn().addKeyValue("error", FileErrors.reason(e)).log("failed to store the node name");
+            LOG.atWarn().addKeyValue("error", FileErrors.reason(e)).log("failed to store the node name");
         }
     }
 }

@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
 /** Requests the gossip keys on the servers' RPC ports. The router cannot, because it finds servers through gossip. */
 record GossipAccessClient(EnrolledAgent agent, GossipPools gossip) {
 
-    private static final Logger log = LoggerFactory.getLogger("agent.enrollment");
+    private static final Logger LOG = LoggerFactory.getLogger("agent.enrollment");
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final int MAX_GUESSES = 16;
 
@@ -97,7 +97,7 @@ record GossipAccessClient(EnrolledAgent agent, GossipPools gossip) {
         }
         for (Throwable cause : failures) {
             // A server that is catching up also denies nodes that are enrolled.
-            (responses.isEmpty() && ErrorCode.of(cause).isDenial() ? log.atWarn() : log.atDebug())
+            (responses.isEmpty() && ErrorCode.of(cause).isDenial() ? LOG.atWarn() : LOG.atDebug())
                     .addKeyValue("error", cause.getMessage())
                     .log("failed to fetch the gossip keys");
         }

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 
 /** Does this agent's part in each phase of a CA rotation, and confirms it once it is on disk. Owned by one thread. */
 final class RotationFollower implements Routine {
-    private static final Logger log = LoggerFactory.getLogger("agent.enrollment");
+    private static final Logger LOG = LoggerFactory.getLogger("agent.enrollment");
 
     private final EnrolledAgent agent;
     private final CredentialFiles files;
@@ -72,7 +72,7 @@ final class RotationFollower implements Routine {
     private void follow(ClusterTrust trust) throws IOException, InterruptedException {
         if (!trust.equals(files.trustFile().read())) {
             files.trustFile().write(trust);
-            log.atInfo()
+            LOG.atInfo()
                     .addKeyValue("phase", trust.phase())
                     .addKeyValue("ca", trust.id())
                     .log("following the cluster CA rotation");
@@ -110,7 +110,7 @@ final class RotationFollower implements Routine {
                 DurableFile.rename(temporary, file);
             }
         } catch (IOException e) {
-            log.atDebug()
+            LOG.atDebug()
                     .addKeyValue("file", file)
                     .addKeyValue("error", FileErrors.reason(e))
                     .log("did not update the CA file");

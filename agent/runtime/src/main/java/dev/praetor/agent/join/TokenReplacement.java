@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 /** Gets a new agent token when the current one is deleted or lost in a restore. Owned by one thread. */
 final class TokenReplacement implements Routine {
 
-    private static final Logger log = LoggerFactory.getLogger("agent.enrollment");
+    private static final Logger LOG = LoggerFactory.getLogger("agent.enrollment");
     private static final Duration MIN_INTERVAL = Duration.ofSeconds(1);
     private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(3));
 
@@ -42,7 +42,7 @@ final class TokenReplacement implements Routine {
         try {
             secret = files.readToken();
         } catch (IOException e) {
-            log.atWarn().addKeyValue("error", e.getMessage()).log("failed to read the agent's ACL token");
+            LOG.atWarn().addKeyValue("error", e.getMessage()).log("failed to read the agent's ACL token");
         }
         agent.tokens().setEnrolled(secret);
         return new TokenReplacement(agent, files, secret);
@@ -92,7 +92,7 @@ final class TokenReplacement implements Routine {
             agent.tokens().setEnrolled(current);
             files.writeToken(current);
             secret = current;
-            log.info("received a new ACL token for this agent");
+            LOG.info("received a new ACL token for this agent");
         }
     }
 }

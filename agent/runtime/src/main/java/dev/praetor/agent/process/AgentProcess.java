@@ -70,7 +70,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class AgentProcess {
 
-    private static final Logger log = LoggerFactory.getLogger("agent");
+    private static final Logger LOG = LoggerFactory.getLogger("agent");
 
     /** The timeout for a graceful leave triggered by a signal (cli.md section 1.7). */
     private static final long LEAVE_SECONDS = 15;
@@ -144,7 +144,7 @@ public final class AgentProcess {
         Thread.setDefaultUncaughtExceptionHandler((_, failure) -> Tasks.failed("uncaught", failure));
         String remedy = System.getProperty("praetor.cache.remedy");
         if (remedy != null) {
-            log.atInfo()
+            LOG.atInfo()
                     .addKeyValue("command", remedy)
                     .log("Create the startup cache to start faster and use less memory");
         }
@@ -153,12 +153,12 @@ public final class AgentProcess {
                 .findings(RuntimeCheck.of(config.node().name(), config.node().server(), JavaRuntime.current())).stream()
                         .filter(finding -> !finding.fix().isEmpty())
                         .forEach(finding ->
-                                log.atWarn().addKeyValue("fix", finding.fix()).log(finding.message()));
+                                LOG.atWarn().addKeyValue("fix", finding.fix()).log(finding.message()));
         if (madeRoom) {
-            log.warn("deleted the history journal, because the disk is nearly full and the Raft log needs the space");
+            LOG.warn("deleted the history journal, because the disk is nearly full and the Raft log needs the space");
         }
-        config.warnings().forEach(log::warn);
-        config.unimplemented().forEach(log::warn);
+        config.warnings().forEach(LOG::warn);
+        config.unimplemented().forEach(LOG::warn);
         ShutdownMode exit;
         try (PidFile _ = PidFile.write(config.get(NodeKeys.PID_FILE))) {
             exit = AgentTls.enrolls(config)
@@ -170,11 +170,11 @@ public final class AgentProcess {
         } catch (StartException e) {
             exit = failedStart(e.text());
         } catch (RuntimeException e) {
-            log.atError().setCause(e).log("Unexpected error");
+            LOG.atError().setCause(e).log("Unexpected error");
             exit = ShutdownMode.failed(1, e.toString());
         }
         if (exit.reason().isEmpty()) {
-            log.atInfo().addKeyValue("code", exit.code()).log("Exit code");
+            LOG.atInfo().addKeyValue("code", exit.code()).log("Exit code");
         } else {
             logs.endWithFailure(exit.code(), exit.reason());
             manager.failed(exit.reason());
@@ -248,7 +248,7 @@ public final class AgentProcess {
     }
 
     private static ShutdownMode failedStart(String error) {
-        log.atError().addKeyValue("error", error).log("Error starting agent");
+        LOG.atError().addKeyValue("error", error).log("Error starting agent");
         return ShutdownMode.failed(1, error);
     }
 
@@ -340,7 +340,7 @@ public final class AgentProcess {
                 DataDirectory.open(directory).advanceLastSeen(now);
             }
         } catch (StartException | IOException e) {
-            log.atError().addKeyValue("error", e.getMessage()).log("failed to update server metadata");
+            LOG.atError().addKeyValue("error", e.getMessage()).log("failed to update server metadata");
         }
     }
 
@@ -363,17 +363,17 @@ public final class AgentProcess {
 
     /** Leaves gracefully and returns whether that finished in time. */
     private static boolean leave(Agent agent) {
-        log.info("Gracefully shutting down agent...");
+        LOG.info("Gracefully shutting down agent...");
         CompletableFuture<Done> left = new CompletableFuture<>();
         agent.leave().whenDone(outcome -> left.complete(Done.DONE));
         try {
             left.get(LEAVE_SECONDS, TimeUnit.SECONDS);
-            log.info("Graceful exit completed");
+            LOG.info("Graceful exit completed");
             return true;
         } catch (TimeoutException e) {
-            log.info("Timeout on graceful leave. Exiting");
+            LOG.info("Timeout on graceful leave. Exiting");
         } catch (ExecutionException e) {
-            log.atError().addKeyValue("error", e.getMessage()).log("Error on leave");
+            LOG.atError().addKeyValue("error", e.getMessage()).log("Error on leave");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

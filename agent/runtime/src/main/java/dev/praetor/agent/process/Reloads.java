@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  */
 final class Reloads implements Reload.Action {
 
-    private static final Logger log = LoggerFactory.getLogger("agent");
+    private static final Logger LOG = LoggerFactory.getLogger("agent");
 
     /** The file polling interval. A change is applied after one to two intervals. */
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
@@ -96,7 +96,7 @@ final class Reloads implements Reload.Action {
         try {
             while (isCurrent(watched)) {
                 if (watched.changed()) {
-                    log.info("Configuration files changed, reloading");
+                    LOG.info("Configuration files changed, reloading");
                     onSignal();
                 }
                 Thread.sleep(POLL_INTERVAL);
@@ -129,8 +129,8 @@ final class Reloads implements Reload.Action {
         String error = "unexpected error";
         try {
             RuntimeConfig changed = loader.load();
-            changed.warnings().forEach(log::warn);
-            changed.unimplemented().forEach(log::warn);
+            changed.warnings().forEach(LOG::warn);
+            changed.unimplemented().forEach(LOG::warn);
             StartRules.checkSettings(changed);
             running.reload(changed);
             autoReload(changed.autoReload());
@@ -154,12 +154,12 @@ final class Reloads implements Reload.Action {
         List<String> found = new ArrayList<>();
         String restart = String.join(", ", RestartSettings.changed(started, changed));
         if (!restart.isEmpty()) {
-            log.atWarn().addKeyValue("settings", restart).log("Changed settings take effect only after a restart");
+            LOG.atWarn().addKeyValue("settings", restart).log("Changed settings take effect only after a restart");
             found.add("these changed settings take effect only after a restart: " + restart);
         }
         String seeds = String.join(", ", RestartSettings.changedSeeds(started, changed));
         if (!seeds.isEmpty()) {
-            log.atWarn().addKeyValue("settings", seeds).log("Changed settings only seed a new cluster");
+            LOG.atWarn().addKeyValue("settings", seeds).log("Changed settings only seed a new cluster");
             found.add("these changed settings only seed a new cluster: " + seeds);
         }
         return found;
@@ -175,7 +175,7 @@ final class Reloads implements Reload.Action {
             reload();
             return true;
         } catch (IllegalArgumentException | IllegalStateException e) {
-            log.atError().addKeyValue("error", e.getMessage()).log("Reload config failed");
+            LOG.atError().addKeyValue("error", e.getMessage()).log("Reload config failed");
             return false;
         }
     }

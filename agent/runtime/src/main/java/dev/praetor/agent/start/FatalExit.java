@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 public record FatalExit(CompletableFuture<ShutdownMode> shutdown, Executor delayedExecutor, Consumer<String> halt)
         implements FatalErrorHandler {
 
-    private static final Logger log = LoggerFactory.getLogger("agent");
+    private static final Logger LOG = LoggerFactory.getLogger("agent");
     private static final Duration SHUTDOWN_LIMIT = Duration.ofSeconds(30);
 
     public static FatalExit of(CompletableFuture<ShutdownMode> shutdown, Consumer<String> halt) {
@@ -35,17 +35,17 @@ public record FatalExit(CompletableFuture<ShutdownMode> shutdown, Executor delay
     @Override
     public void fatal(String message, @Nullable Throwable cause) {
         if (cause instanceof JoinExhaustedException) {
-            log.error(message);
+            LOG.error(message);
             shutdown.complete(ShutdownMode.failed(1, message));
             return;
         }
-        log.atError().setCause(cause).log(message);
+        LOG.atError().setCause(cause).log(message);
         stop(ShutdownMode.failed(EXIT_STATUS, Causes.append(message, cause)));
     }
 
     @Override
     public void restart(String reason) {
-        log.atError().addKeyValue("reason", reason).log("Restarting the server to repair its Raft data");
+        LOG.atError().addKeyValue("reason", reason).log("Restarting the server to repair its Raft data");
         stop(ShutdownMode.restartFor(reason));
     }
 

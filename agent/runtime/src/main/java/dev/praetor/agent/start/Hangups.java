@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Hangups {
 
-    private static final Logger log = LoggerFactory.getLogger("agent");
+    private static final Logger LOG = LoggerFactory.getLogger("agent");
 
     @GuardedBy("this")
     private @Nullable Runnable reload;
@@ -46,7 +46,7 @@ public final class Hangups {
     private synchronized void onHangup() {
         pending = reload == null;
         if (reload != null) {
-            log.atInfo().addKeyValue("signal", "hangup").log("Caught");
+            LOG.atInfo().addKeyValue("signal", "hangup").log("Caught");
             Thread.ofPlatform().name("reload").daemon().start(reload);
         }
     }

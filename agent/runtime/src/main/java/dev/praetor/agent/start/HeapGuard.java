@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class HeapGuard implements AutoCloseable {
 
-    private static final Logger log = LoggerFactory.getLogger("agent");
+    private static final Logger LOG = LoggerFactory.getLogger("agent");
 
     private static final Duration PERIOD = Duration.ofSeconds(5);
     private static final String RAISE_LIMIT = "raise the limit, for example with PRAETOR_JAVA_OPTIONS=-Xmx2g";
@@ -88,7 +88,7 @@ public final class HeapGuard implements AutoCloseable {
                 // Nothing to report.
             }
             case WARN ->
-                log.atWarn()
+                LOG.atWarn()
                         .addKeyValue("data_mb", liveBytes >> 20)
                         .addKeyValue("limit_mb", limit >> 20)
                         .addKeyValue("remedy", REMEDY)

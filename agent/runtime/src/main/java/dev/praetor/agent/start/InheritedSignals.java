@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  */
 final class InheritedSignals {
 
-    private static final Logger log = LoggerFactory.getLogger("agent");
+    private static final Logger LOG = LoggerFactory.getLogger("agent");
 
     private static final Path STATUS = Path.of("/proc/self/status");
     private static final String MASK = "SigIgn:";
@@ -61,7 +61,7 @@ final class InheritedSignals {
                             FunctionDescriptor.ofVoid(ValueLayout.JAVA_INT, ValueLayout.ADDRESS))
                     .invokeExact(signal, harmless);
         } catch (Throwable failure) {
-            log.warn("failed to handle a signal that was ignored at startup", failure);
+            LOG.warn("failed to handle a signal that was ignored at startup", failure);
         }
     }
 }

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ReloadFile {
 
-    private static final Logger log = LoggerFactory.getLogger("agent");
+    private static final Logger LOG = LoggerFactory.getLogger("agent");
 
     private final File file;
 
@@ -57,7 +57,7 @@ public final class ReloadFile {
         try {
             DurableFile.replace(file.toPath(), succeeded ? "ok\n" : "failed\n");
         } catch (IOException e) {
-            log.atWarn()
+            LOG.atWarn()
                     .addKeyValue("file", file)
                     .addKeyValue("error", FileErrors.reason(e))
                     .log("cannot report the result of reloads to the service manager");

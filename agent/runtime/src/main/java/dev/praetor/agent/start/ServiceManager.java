@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ServiceManager {
 
-    private static final Logger log = LoggerFactory.getLogger("agent");
+    private static final Logger LOG = LoggerFactory.getLogger("agent");
 
     private static final String VARIABLE = "NOTIFY_SOCKET";
 
@@ -116,7 +116,7 @@ public final class ServiceManager {
         try (DatagramSocketFile manager = DatagramSocketFile.connect(path())) {
             manager.send(message.getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
-            log.atDebug().addKeyValue("error", e.getMessage()).log("systemd notify failed");
+            LOG.atDebug().addKeyValue("error", e.getMessage()).log("systemd notify failed");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

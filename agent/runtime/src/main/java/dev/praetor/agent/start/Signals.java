@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
 /** Handles SIGINT, SIGTERM, SIGALRM and SIGUSR1 on JVM threads (spec/cli.md section 1.7). */
 public final class Signals {
 
-    private static final Logger log = LoggerFactory.getLogger("agent");
+    private static final Logger LOG = LoggerFactory.getLogger("agent");
 
     private final CompletableFuture<ShutdownMode> shutdownRequest;
     /** {@code null} until the agent runs. */
@@ -39,13 +39,13 @@ public final class Signals {
 
     private void onShutdownSignal(String name, ShutdownMode mode) {
         if (shutdownRequest.isDone()) {
-            log.atInfo().addKeyValue("signal", name).log("Caught second signal, Exiting");
+            LOG.atInfo().addKeyValue("signal", name).log("Caught second signal, Exiting");
             Runtime.getRuntime().halt(1);
             return;
         }
-        log.atInfo().addKeyValue("signal", name).log("Caught");
+        LOG.atInfo().addKeyValue("signal", name).log("Caught");
         if (mode.departure() == ShutdownMode.Departure.STAY) {
-            log.info("Graceful shutdown disabled. Exiting");
+            LOG.info("Graceful shutdown disabled. Exiting");
         }
         shutdownRequest.complete(mode);
     }

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class HostTelemetry {
 
-    private static final Logger log = LoggerFactory.getLogger("agent.host_stats");
+    private static final Logger LOG = LoggerFactory.getLogger("agent.host_stats");
 
     private static final Duration INTERVAL = Duration.ofSeconds(10);
 
@@ -63,7 +63,7 @@ public final class HostTelemetry {
         try {
             return Files.readString(Path.of("/proc", name), StandardCharsets.ISO_8859_1);
         } catch (IOException e) {
-            log.atDebug().addKeyValue("error", e.toString()).log("failed to read host statistics");
+            LOG.atDebug().addKeyValue("error", e.toString()).log("failed to read host statistics");
             return "";
         }
     }
@@ -84,7 +84,7 @@ public final class HostTelemetry {
                     new Reading("host.disk.available", available, labels),
                     new Reading("host.disk.used_percent", used == 0 ? 0 : 100 * used / (used + available), labels));
         } catch (IOException e) {
-            log.atWarn().addKeyValue("error", e.toString()).log("failed to read disk statistics");
+            LOG.atWarn().addKeyValue("error", e.toString()).log("failed to read disk statistics");
             return List.of();
         }
     }

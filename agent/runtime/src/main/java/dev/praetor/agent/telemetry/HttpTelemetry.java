@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class HttpTelemetry implements RequestObserver {
 
-    private static final Logger log = LoggerFactory.getLogger("agent.http");
+    private static final Logger LOG = LoggerFactory.getLogger("agent.http");
 
     private static final String METRIC = "api.http";
     private static final Set<String> METHODS = Set.of("GET", "PUT", "POST", "DELETE", "HEAD", "OPTIONS", "PATCH");
@@ -38,8 +38,8 @@ public final class HttpTelemetry implements RequestObserver {
     @Override
     public void responded(Request request, String pattern, String escapedPath, String query, long nanoseconds) {
         time(request.method(), pattern, nanoseconds / 1e6);
-        if (log.isDebugEnabled()) {
-            log.atDebug()
+        if (LOG.isDebugEnabled()) {
+            LOG.atDebug()
                     .addKeyValue("method", request.method())
                     .addKeyValue("url", LoggedUrl.of(request, pattern, escapedPath, query))
                     .addKeyValue("from", from(request))
@@ -52,7 +52,7 @@ public final class HttpTelemetry implements RequestObserver {
     public void failed(Request request, String pattern, String escapedPath, String query, String error) {
         // Commands such as `kv export` look up their token to find out whether ACLs are enabled.
         boolean expected = !aclsEnabled.getAsBoolean() && escapedPath.equals("/v1/acl/token/self");
-        (expected ? log.atDebug() : log.atError())
+        (expected ? LOG.atDebug() : LOG.atError())
                 .addKeyValue("method", request.method())
                 .addKeyValue("url", LoggedUrl.of(request, pattern, escapedPath, query))
                 .addKeyValue("from", from(request))

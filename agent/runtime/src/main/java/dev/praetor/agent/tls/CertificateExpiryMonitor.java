@@ -26,7 +26,7 @@ import org.slf4j.event.Level;
  */
 public final class CertificateExpiryMonitor {
 
-    private static final Logger log = LoggerFactory.getLogger("agent.tls");
+    private static final Logger LOG = LoggerFactory.getLogger("agent.tls");
     private static final Duration WARNING_INTERVAL = Duration.ofDays(1);
 
     private final Supplier<List<CertificateExpiry>> expiries;
@@ -78,7 +78,7 @@ public final class CertificateExpiryMonitor {
         for (CertificateExpiry each : expiries.get()) {
             Level level = each.level(thresholds, now());
             if (level != null) {
-                log.atLevel(level).log(each.warning(now()));
+                LOG.atLevel(level).log(each.warning(now()));
             }
         }
     }

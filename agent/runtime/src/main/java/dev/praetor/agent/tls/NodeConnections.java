@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 /** A server's RPC and Raft connections with enrolled nodes, which end when a node is revoked. Thread-safe. */
 @SuppressWarnings("FutureReturnValueIgnored") // nothing depends on the result of closing
 public final class NodeConnections {
-    private static final Logger log = LoggerFactory.getLogger("agent.enrollment");
+    private static final Logger LOG = LoggerFactory.getLogger("agent.enrollment");
 
     /** The type of a URI among subject alternative names (RFC 5280). */
     private static final int URI_NAME = 6;
@@ -48,7 +48,7 @@ public final class NodeConnections {
         revoked = isRevoked;
         open.forEach((channel, claim) -> {
             if (isRevoked.test(claim) && open.remove(channel) != null) {
-                log.atInfo().addKeyValue("node", claim.name()).log("closing a connection with a removed node");
+                LOG.atInfo().addKeyValue("node", claim.name()).log("closing a connection with a removed node");
                 channel.close();
             }
         });

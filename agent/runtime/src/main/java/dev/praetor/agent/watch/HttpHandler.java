@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
  */
 final class HttpHandler {
 
-    private static final Logger log = LoggerFactory.getLogger("agent");
+    private static final Logger LOG = LoggerFactory.getLogger("agent");
 
     private final HttpHandlerSettings settings;
     private final HttpCaller caller;
@@ -27,18 +27,18 @@ final class HttpHandler {
     void deliver(String index, byte[] result) {
         switch (caller.call(buildCall(index, result))) {
             case HttpCaller.Result.Failed(String text) ->
-                log.atError()
+                LOG.atError()
                         .addKeyValue("watch", RedactedUrl.of(settings.path()))
                         .addKeyValue("error", text)
                         .log("Failed to invoke http watch handler");
             case HttpCaller.Result.Responded response -> {
                 if (response.code() >= 200 && response.code() <= 299) {
-                    log.atTrace()
+                    LOG.atTrace()
                             .addKeyValue("watch", RedactedUrl.of(settings.path()))
                             .addKeyValue("output", response.output())
                             .log("http watch handler output");
                 } else {
-                    log.atError()
+                    LOG.atError()
                             .addKeyValue("watch", RedactedUrl.of(settings.path()))
                             .addKeyValue("status", response.status())
                             .addKeyValue("output", response.output())

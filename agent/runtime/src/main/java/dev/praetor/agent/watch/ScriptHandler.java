@@ -20,7 +20,7 @@ final class ScriptHandler {
     /** The maximum handler output that is logged, in bytes. */
     static final int MAX_OUTPUT_BYTES = 4 * 1024;
 
-    private static final Logger log = LoggerFactory.getLogger("agent");
+    private static final Logger LOG = LoggerFactory.getLogger("agent");
 
     private final Object displayCommand;
     private final List<String> command;
@@ -50,7 +50,7 @@ final class ScriptHandler {
 
     private void run(String index, byte[] result) {
         String output = command.isEmpty() ? "" : output(index, result);
-        log.atDebug()
+        LOG.atDebug()
                 .addKeyValue("watch_handler", displayCommand)
                 .addKeyValue("output", output)
                 .log("watch handler output");
@@ -75,7 +75,7 @@ final class ScriptHandler {
     }
 
     private void failed(String error) {
-        log.atError()
+        LOG.atError()
                 .addKeyValue("watch_handler", displayCommand)
                 .addKeyValue("error", error)
                 .log("Failed to run watch handler");

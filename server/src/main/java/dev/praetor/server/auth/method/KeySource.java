@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  */
 final class KeySource {
 
-    private static final Logger log = LoggerFactory.getLogger("server.authmethod");
+    private static final Logger LOG = LoggerFactory.getLogger("server.authmethod");
 
     /** How long cached keys are used after a failed fetch before the next attempt. */
     private static final Duration RETRY_DELAY = Duration.ofSeconds(30);
@@ -99,7 +99,7 @@ final class KeySource {
                     previous.count() + 1, keys(response), "", expiryAfter(KeyDocuments.lifetime(response)));
         } catch (MethodException failed) {
             if (previous.failure().isEmpty() && !previous.keys().isEmpty()) {
-                log.atWarn()
+                LOG.atWarn()
                         .addKeyValue("url", Url.redacted(url))
                         .addKeyValue("error", failed.text())
                         .log("failed to refresh JWT signing keys, using the cached keys");

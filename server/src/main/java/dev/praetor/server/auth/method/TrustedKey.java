@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  */
 record TrustedKey(String id, PublicKey key) {
 
-    private static final Logger log = LoggerFactory.getLogger("server.authmethod");
+    private static final Logger LOG = LoggerFactory.getLogger("server.authmethod");
 
     /**
      * Returns the public keys of a key set, skipping other key types as RFC 7517 recommends.
@@ -55,7 +55,7 @@ record TrustedKey(String id, PublicKey key) {
                 return new TrustedKey(key.getKeyId() == null ? "" : key.getKeyId(), pair.getPublicKey());
             }
         } catch (JoseException | RuntimeException unusable) {
-            log.atDebug().addKeyValue("error", unusable.getMessage()).log("skipping an unusable key in the key set");
+            LOG.atDebug().addKeyValue("error", unusable.getMessage()).log("skipping an unusable key in the key set");
         }
         return null;
     }

@@ -41,7 +41,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class RemoteTokenResolver {
 
-    private static final Logger log = LoggerFactory.getLogger("agent.acl");
+    private static final Logger LOG = LoggerFactory.getLogger("agent.acl");
 
     /** Longer tokens are rejected without a request to a server. A secret ID has 36 characters. */
     static final int MAX_TOKEN_LENGTH = 4096;
@@ -163,7 +163,7 @@ public final class RemoteTokenResolver {
     }
 
     private Permissions applyDownPolicy(Throwable cause) {
-        log.atError()
+        LOG.atError()
                 .addKeyValue("error", "Error communicating with the ACL Datacenter: " + cause.getMessage())
                 .log("Error resolving token");
         if (ErrorCode.of(cause) == ErrorCode.ACL_DISABLED) {

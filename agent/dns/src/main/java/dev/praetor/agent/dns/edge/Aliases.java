@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  */
 final class Aliases {
 
-    private static final Logger log = LoggerFactory.getLogger("agent.dns");
+    private static final Logger LOG = LoggerFactory.getLogger("agent.dns");
 
     private static final int MAX_DEPTH = 3;
 
@@ -61,7 +61,7 @@ final class Aliases {
             return Reply.failed(e);
         }
         if (depth >= MAX_DEPTH && !draft.aliases().isEmpty()) {
-            log.atError()
+            LOG.atError()
                     .addKeyValue("name", question.name().toString())
                     .log("Infinite recursion detected for name, won't perform any CNAME resolution.");
             return Reply.of(draft);

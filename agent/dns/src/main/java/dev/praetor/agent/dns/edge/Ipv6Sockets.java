@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  */
 final class Ipv6Sockets {
 
-    private static final Logger log = LoggerFactory.getLogger("agent.dns");
+    private static final Logger LOG = LoggerFactory.getLogger("agent.dns");
     private static final long RESCAN_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
 
     private final int port;
@@ -72,7 +72,7 @@ final class Ipv6Sockets {
                         .forEach(found::add);
             }
         } catch (SocketException cause) {
-            log.atDebug().addKeyValue("error", cause.getMessage()).log("cannot list the host's IPv6 addresses");
+            LOG.atDebug().addKeyValue("error", cause.getMessage()).log("cannot list the host's IPv6 addresses");
         }
         found.sort(Comparator.comparing(InetAddress::isLinkLocalAddress));
         return found;

@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  */
 final class Recursors {
 
-    private static final Logger log = LoggerFactory.getLogger("agent.dns");
+    private static final Logger LOG = LoggerFactory.getLogger("agent.dns");
 
     private final DnsSettings settings;
     private final Upstream upstream;
@@ -83,7 +83,7 @@ final class Recursors {
 
     private Reply<byte[]> query(Query query, boolean tcp, List<InetSocketAddress> servers, int next) {
         if (next == servers.size()) {
-            log.atError()
+            LOG.atError()
                     .addKeyValue("question", query.question().name().toString())
                     .log("all resolvers failed for question");
             return Reply.failed(new IOException("all resolvers failed"));
@@ -99,7 +99,7 @@ final class Recursors {
                         ? Reply.of(response)
                         : Reply.failed(new IOException("error response")))
                 .otherwise(_ -> {
-                    log.atDebug()
+                    LOG.atDebug()
                             .addKeyValue("question", query.question().name().toString())
                             .addKeyValue("recursor", server.toString())
                             .log("recursor did not answer the question");

@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  */
 final class Responder {
 
-    private static final Logger log = LoggerFactory.getLogger("agent.dns");
+    private static final Logger LOG = LoggerFactory.getLogger("agent.dns");
 
     /** An outage fails thousands of queries per second, and logging each would delay the others. */
     private static final long LOG_INTERVAL_NANOS = 1_000_000_000L;
@@ -157,7 +157,7 @@ final class Responder {
             return;
         }
         nextLog = clock.nanoTime() + LOG_INTERVAL_NANOS;
-        log.atWarn()
+        LOG.atWarn()
                 .addKeyValue("name", query.question().name().toString())
                 .addKeyValue("error", cause.getMessage())
                 .log("failed to respond");

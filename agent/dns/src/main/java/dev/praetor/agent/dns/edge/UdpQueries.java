@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 @SuppressWarnings("FutureReturnValueIgnored") // no need to wait for a datagram to be sent
 final class UdpQueries extends ChannelInboundHandlerAdapter {
 
-    private static final Logger log = LoggerFactory.getLogger("agent.dns");
+    private static final Logger LOG = LoggerFactory.getLogger("agent.dns");
 
     private final Responder responder;
     private final @Nullable PerAddressSockets perAddress;
@@ -89,6 +89,6 @@ final class UdpQueries extends ChannelInboundHandlerAdapter {
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         // Errors such as an unreachable client port do not affect later packets.
-        log.debug("UDP socket", cause);
+        LOG.debug("UDP socket", cause);
     }
 }

@@ -23,7 +23,7 @@ final class ProviderScripts implements Site {
     /** The path relative to the web UI's root. */
     static final String NAME = ASSETS + "compiled-metrics-providers.js";
 
-    private static final Logger log = LoggerFactory.getLogger("agent.http");
+    private static final Logger LOG = LoggerFactory.getLogger("agent.http");
 
     private final List<String> files;
     /** The latest result, cached so that it is compressed only once. */
@@ -51,7 +51,7 @@ final class ProviderScripts implements Site {
                 joined.writeBytes(Files.readAllBytes(path));
                 joined.writeBytes("\n\n".getBytes(StandardCharsets.UTF_8));
             } catch (IOException e) {
-                log.atError()
+                LOG.atError()
                         .addKeyValue("file", file)
                         .addKeyValue("error", FileErrors.reason(e))
                         .log("failed serving metrics provider js file");

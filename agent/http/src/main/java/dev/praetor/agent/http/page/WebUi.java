@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class WebUi {
 
-    private static final Logger log = LoggerFactory.getLogger("agent.http");
+    private static final Logger LOG = LoggerFactory.getLogger("agent.http");
 
     private static final String FILES = "dev/praetor/ui/";
 
@@ -104,7 +104,7 @@ public final class WebUi {
         try {
             return responses.response(request, site.find(address), site.headers());
         } catch (IOException e) {
-            log.atError().addKeyValue("error", e.getMessage()).log("Failed to read a web UI file");
+            LOG.atError().addKeyValue("error", e.getMessage()).log("Failed to read a web UI file");
             throw new HttpError(500, "UI server is misconfigured.\n");
         }
     }
@@ -127,7 +127,7 @@ public final class WebUi {
         }
         Path directory = Path.of(current.directory());
         if (!Files.exists(directory.resolve(Site.DOCUMENT))) {
-            log.warn("ui_config.dir does not contain an index.html, so only its files are served: dir={}", directory);
+            LOG.warn("ui_config.dir does not contain an index.html, so only its files are served: dir={}", directory);
         }
         return new DirectorySite(directory, document);
     }

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 /** Follows an endpoint of the agent with blocking queries, until its thread is interrupted. */
 final class AgentWatch {
 
-    private static final Logger log = LoggerFactory.getLogger("connect.proxy.watch");
+    private static final Logger LOG = LoggerFactory.getLogger("connect.proxy.watch");
     private static final long MIN_PAUSE_MILLIS = 100;
     private static final long MAX_PAUSE_MILLIS = 15_000;
 
@@ -58,7 +58,7 @@ final class AgentWatch {
                 }
                 version = "";
                 pause = Math.min(4 * pause, MAX_PAUSE_MILLIS);
-                log.atError()
+                LOG.atError()
                         .addKeyValue("path", target.get())
                         .addKeyValue("error", e.getMessage())
                         .log("Watch errored");

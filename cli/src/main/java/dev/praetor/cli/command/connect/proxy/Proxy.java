@@ -20,7 +20,7 @@ import org.slf4j.event.Level;
 /** The running listeners. A configuration change replaces only those that it affects. Thread-safe. */
 final class Proxy implements AutoCloseable {
 
-    private static final Logger log = LoggerFactory.getLogger("connect.proxy");
+    private static final Logger LOG = LoggerFactory.getLogger("connect.proxy");
     private static final int BACKLOG = 4096;
     private static final long ACCEPT_RETRY_MILLIS = 100;
 
@@ -87,7 +87,7 @@ final class Proxy implements AutoCloseable {
         }
         String name =
                 route instanceof ProxyConfig.Upstream upstream ? "upstream " + upstream.name() : "public listener";
-        log.atInfo()
+        LOG.atInfo()
                 .addKeyValue("listener", name)
                 .addKeyValue("bind_addr", route.bind())
                 .log("Starting listener");
@@ -104,7 +104,7 @@ final class Proxy implements AutoCloseable {
                 } catch (IOException e) {
                     // Closing the listener interrupts this pause, so only real failures are logged.
                     Thread.sleep(ACCEPT_RETRY_MILLIS);
-                    log.atError()
+                    LOG.atError()
                             .addKeyValue("listener", name)
                             .addKeyValue("error", e.getMessage())
                             .log("accept failed");
@@ -121,7 +121,7 @@ final class Proxy implements AutoCloseable {
         } catch (IOException | ClientException e) {
             // The agent's TCP check connects and sends nothing.
             boolean probe = e instanceof SSLException && e.getCause() instanceof EOFException;
-            log.atLevel(probe ? Level.DEBUG : Level.ERROR)
+            LOG.atLevel(probe ? Level.DEBUG : Level.ERROR)
                     .addKeyValue("listener", name)
                     .addKeyValue("error", e.getMessage())
                     .log("connection failed");

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  */
 record ProxyConfig(String service, @Nullable Inbound inbound, List<Upstream> upstreams) {
 
-    private static final Logger log = LoggerFactory.getLogger("connect.proxy");
+    private static final Logger LOG = LoggerFactory.getLogger("connect.proxy");
     private static final int LOCAL_TIMEOUT_MILLIS = 1000;
     private static final int REMOTE_TIMEOUT_MILLIS = 10_000;
 
@@ -132,7 +132,7 @@ record ProxyConfig(String service, @Nullable Inbound inbound, List<Upstream> ups
             String name = Fields.text(upstream, "DestinationName");
             int port = integer(upstream, "LocalBindPort", 0);
             if (port == 0 || !Fields.text(upstream, "DestinationPeer").isEmpty()) {
-                log.atWarn()
+                LOG.atWarn()
                         .addKeyValue("upstream", name)
                         .log("Skipping an upstream: this proxy needs local_bind_port and does not support peers");
                 continue;

@@ -9,7 +9,7 @@ import org.slf4j.LoggerFactory;
 /** Copies bytes between two sockets. */
 final class Relay {
 
-    private static final Logger log = LoggerFactory.getLogger("connect.proxy");
+    private static final Logger LOG = LoggerFactory.getLogger("connect.proxy");
 
     private Relay() {}
 
@@ -25,7 +25,7 @@ final class Relay {
             from.getInputStream().transferTo(to.getOutputStream());
             to.shutdownOutput();
         } catch (IOException e) {
-            log.atDebug().addKeyValue("error", e.getMessage()).log("connection ended");
+            LOG.atDebug().addKeyValue("error", e.getMessage()).log("connection ended");
             close(from);
             close(to);
         }
@@ -35,7 +35,7 @@ final class Relay {
         try {
             socket.close();
         } catch (IOException e) {
-            log.atDebug().addKeyValue("error", e.getMessage()).log("failed to close a socket");
+            LOG.atDebug().addKeyValue("error", e.getMessage()).log("failed to close a socket");
         }
     }
 }

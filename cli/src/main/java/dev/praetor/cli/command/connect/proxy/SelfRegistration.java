@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 /** Keeps a proxy registered with the agent, with a TTL check ({@code -register}). Owned by one thread. */
 final class SelfRegistration implements AutoCloseable {
 
-    private static final Logger log = LoggerFactory.getLogger("connect.proxy.register");
+    private static final Logger LOG = LoggerFactory.getLogger("connect.proxy.register");
     private static final Duration TTL = Duration.ofSeconds(30);
 
     private final ConsulClient agent;
@@ -72,7 +72,7 @@ final class SelfRegistration implements AutoCloseable {
             agent.put(target, body).requireSuccess();
             return true;
         } catch (ClientException e) {
-            log.atWarn()
+            LOG.atWarn()
                     .addKeyValue("path", target)
                     .addKeyValue("error", e.getMessage())
                     .log("Failed to update the registration");

@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ServiceTls implements AutoCloseable {
 
-    private static final Logger log = LoggerFactory.getLogger("connect.proxy");
+    private static final Logger LOG = LoggerFactory.getLogger("connect.proxy");
     private static final int URI_NAME = 6;
     private static final String[] PROTOCOLS = {"TLSv1.3", "TLSv1.2"};
 
@@ -81,7 +81,7 @@ final class ServiceTls implements AutoCloseable {
                 Fields.text(body, "CertPEM").getBytes(UTF_8),
                 Fields.text(body, "PrivateKeyPEM").getBytes(UTF_8));
         rebuild();
-        log.atInfo()
+        LOG.atInfo()
                 .addKeyValue("uri", Fields.text(body, "ServiceURI"))
                 .addKeyValue("serial", Fields.text(body, "SerialNumber"))
                 .log("Loaded the leaf certificate");

@@ -21,7 +21,7 @@ import org.slf4j.event.Level;
  */
 public record Monitor(LogSystem logs) implements Handler {
 
-    private static final Logger log = LoggerFactory.getLogger("agent");
+    private static final Logger LOG = LoggerFactory.getLogger("agent");
 
     @Override
     public Reply<Response> handle(Request request) {
@@ -44,7 +44,7 @@ public record Monitor(LogSystem logs) implements Handler {
         return () -> {
             attachment.close();
             if (dropped.sum() > 0) {
-                log.atWarn().addKeyValue("dropped_count", dropped.sum()).log("Dropped logs during monitor request");
+                LOG.atWarn().addKeyValue("dropped_count", dropped.sum()).log("Dropped logs during monitor request");
             }
         };
     }

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  */
 public record TokenUpdate(AgentTokens tokens, Executor blocking) implements Handler {
 
-    private static final Logger log = LoggerFactory.getLogger("agent");
+    private static final Logger LOG = LoggerFactory.getLogger("agent");
 
     @Override
     public Reply<Response> handle(Request request) {
@@ -34,13 +34,13 @@ public record TokenUpdate(AgentTokens tokens, Executor blocking) implements Hand
             try {
                 tokens.set(token, body.token());
             } catch (IOException cause) {
-                log.atWarn().addKeyValue("error", cause.getMessage()).log("failed to persist tokens");
+                LOG.atWarn().addKeyValue("error", cause.getMessage()).log("failed to persist tokens");
                 throw new HttpError(
                         500,
                         "Failed to persist tokens - " + cause.getMessage()
                                 + ". The token is in effect until the next reload or restart");
             }
-            log.atInfo().addKeyValue("token", target).log("Updated agent's ACL token");
+            LOG.atInfo().addKeyValue("token", target).log("Updated agent's ACL token");
             return Response.empty();
         });
     }

@@ -43,7 +43,7 @@ import org.slf4j.LoggerFactory;
  * unreachable.
  */
 final class UiMetricsProxy implements LocalHandler {
-    private static final Logger log = LoggerFactory.getLogger("agent.ui_metrics_proxy");
+    private static final Logger LOG = LoggerFactory.getLogger("agent.ui_metrics_proxy");
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(60);
     private static final int MAX_BYTES = 8 << 20;
@@ -100,7 +100,7 @@ final class UiMetricsProxy implements LocalHandler {
             settable = false;
         }
         if (!settable) {
-            log.atWarn().addKeyValue("name", header.name()).log("cannot set a ui_config.metrics_proxy header");
+            LOG.atWarn().addKeyValue("name", header.name()).log("cannot set a ui_config.metrics_proxy header");
         }
         return settable;
     }
@@ -141,7 +141,7 @@ final class UiMetricsProxy implements LocalHandler {
     }
 
     private Reply<Response> call(URI target, Request request) {
-        log.atDebug().addKeyValue("to", RedactedUrl.of(target.toString())).log("proxying request");
+        LOG.atDebug().addKeyValue("to", RedactedUrl.of(target.toString())).log("proxying request");
         Map<String, List<String>> headers = headers(request);
         Deadline cancellation = Deadline.none();
         PendingReply<Response> reply = new PendingReply<>(cancellation::close);
@@ -155,7 +155,7 @@ final class UiMetricsProxy implements LocalHandler {
                 WebRequest forwarded = new WebRequest("GET", url, host, headers, new byte[0]);
                 reply.succeed(response(connector.open(url, cancellation).send(forwarded, ResponseLimits.DEFAULT)));
             } catch (IOException failure) {
-                log.atError().addKeyValue("error", Connector.describe(failure)).log("metrics proxy request failed");
+                LOG.atError().addKeyValue("error", Connector.describe(failure)).log("metrics proxy request failed");
                 reply.succeed(new Response(502, null, List.of(), new byte[0]));
             } catch (RuntimeException | OutOfMemoryError failure) {
                 reply.fail(failure);
