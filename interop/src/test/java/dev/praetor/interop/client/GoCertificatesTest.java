@@ -33,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Praetor accepts no certificate chain that Go's {@code crypto/x509} rejects. It may be stricter. */
 @Tag("slow")
+@Tag("soak")
 final class GoCertificatesTest {
 
     private static final int LEAF = 0;
