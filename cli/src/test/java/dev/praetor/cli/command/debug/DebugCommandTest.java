@@ -196,7 +196,7 @@ class DebugCommandTest {
         assertThat(tar.length % 512).isZero();
         String text = new String(tar, StandardCharsets.ISO_8859_1);
         assertThat(text)
-                .contains("dbg\0", "dbg/agent.json\0", "dbg/host.json\0", "dbg/index.json\0", "ustar\00000root\0");
+                .contains("dbg/\0", "dbg/agent.json\0", "dbg/host.json\0", "dbg/index.json\0", "ustar\00000root\0");
     }
 
     @Test
