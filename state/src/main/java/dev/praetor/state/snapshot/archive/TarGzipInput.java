@@ -27,6 +27,8 @@ final class TarGzipInput extends InputStream {
 
     private static final int MAX_GZIP_BYTES = 1 << 20;
 
+    private static final String TRUNCATED = "unexpected EOF";
+
     private final Budgeted compressed;
     private final Budgeted decompressed;
     private final TarArchiveInputStream tar;
@@ -53,11 +55,24 @@ final class TarGzipInput extends InputStream {
     /** Returns the name of the next file, or null at the end. The current file must have been read in full. */
     @Nullable
     String nextFile() throws IOException {
-        TarArchiveEntry entry = call(tar::getNextEntry);
+        TarArchiveEntry entry = call(this::nextEntry);
         if (entry != null && (!entry.isCheckSumOK() || entry.isSparse())) {
             throw new ArchiveException("a tar header is corrupt, or describes a sparse file");
         }
         return entry == null ? null : entry.getName();
+    }
+
+    private @Nullable TarArchiveEntry nextEntry() throws IOException {
+        try {
+            return tar.getNextEntry();
+        } catch (IOException failure) {
+            // Consul restores an archive that ends within the last file's padding. The checksums show if it is
+            // complete.
+            if (decompressed.ended && !(failure instanceof EOFException)) {
+                return null;
+            }
+            throw failure;
+        }
     }
 
     @Override
@@ -90,7 +105,11 @@ final class TarGzipInput extends InputStream {
     private <T extends @Nullable Object> T call(IOSupplier<T> library) throws IOException {
         compressed.used = 0;
         decompressed.used = 0;
-        return translate(library);
+        try {
+            return translate(library);
+        } catch (ArchiveException corrupt) {
+            throw decompressed.ended ? new ArchiveException(TRUNCATED) : corrupt;
+        }
     }
 
     private static <T extends @Nullable Object> T translate(IOSupplier<T> library) throws IOException {
@@ -99,7 +118,7 @@ final class TarGzipInput extends InputStream {
         } catch (UncheckedIOException ofSource) {
             throw Objects.requireNonNull(ofSource.getCause());
         } catch (EOFException truncated) {
-            throw new ArchiveException("unexpected EOF");
+            throw new ArchiveException(TRUNCATED);
         } catch (IOException | IllegalArgumentException corrupt) {
             throw new ArchiveException(Objects.requireNonNullElse(corrupt.getMessage(), "corrupt archive"));
         }
@@ -109,6 +128,7 @@ final class TarGzipInput extends InputStream {
 
         private final int budget;
         long used;
+        boolean ended;
 
         Budgeted(InputStream in, int budget) {
             super(in);
@@ -118,6 +138,7 @@ final class TarGzipInput extends InputStream {
         @Override
         protected void afterRead(int count) throws IOException {
             used += count;
+            ended |= count < 0;
             if (used > budget) {
                 throw new ArchiveException("a header exceeds the limit of " + budget + " bytes");
             }

@@ -36,7 +36,7 @@ class ArchiveReaderTest {
     private static final String INVALID_TAR = READING + "Corrupted TAR archive.";
     private static final String NOT_GZIP = DECOMPRESS + "Input is not in the .gz format.";
     private static final String TRAILING = READING + "Unexpected data after a valid .gz stream.";
-    private static final String TRUNCATED = "Truncated TAR archive";
+    private static final String TRUNCATED = "unexpected EOF";
 
     private static final byte[] META = Variants.meta(1, 5);
     private static final byte[] STATE = ascii("state");
@@ -63,6 +63,7 @@ class ArchiveReaderTest {
         for (byte[] tar : new byte[][] {
             join(list, state, meta, end()),
             join(meta, state, list),
+            truncate(join(meta, state, list), meta.length + state.length + list.length - 1),
             join(meta, state, list, new byte[512]),
             join(list, meta, state, list, end()),
             join(member("x", ascii("18 path=meta.json\n"), 'x'), member("other", META), state, list, end()),
@@ -123,7 +124,7 @@ class ArchiveReaderTest {
         // Truncated within a member and within its padding.
         assertTarRejected(truncate(meta, 512), FILE + "failed to read snapshot metadata: " + TRUNCATED);
         assertTarRejected(truncate(meta, 513), FILE + "failed to read snapshot metadata: " + TRUNCATED);
-        assertTarRejected(truncate(meta, 1023), READING + TRUNCATED);
+        assertTarRejected(truncate(meta, 1023), INTEGRITY + "file missing for \"meta.json\"");
         assertTarRejected(
                 join(meta, truncate(state, 514)), FILE + "failed to read or write snapshot data: " + TRUNCATED);
         assertTarRejected(
