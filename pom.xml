@@ -21,28 +21,28 @@
   </developers>
 
   <modules>
-    <module>build/codec-processor</module>
-    <module>build/test-support</module>
+    <module>tools/codec-processor</module>
+    <module>tools/test-support</module>
     <module>sdk/client</module>
     <module>sdk/client-grpc</module>
     <module>sdk/bom</module>
-    <module>base</module>
-    <module>model</module>
-    <module>protocol</module>
-    <module>envoy</module>
-    <module>state</module>
-    <module>rpc</module>
-    <module>gossip</module>
-    <module>build/raft-messages</module>
-    <module>consensus</module>
-    <module>grpc/transport</module>
-    <module>check</module>
-    <module>server</module>
-    <module>migration</module>
-    <module>grpc/services</module>
-    <module>mesh</module>
-    <module>ui</module>
-    <module>agent/client</module>
+    <module>core/base</module>
+    <module>core/model</module>
+    <module>core/protocol</module>
+    <module>mesh/envoy</module>
+    <module>cluster/state</module>
+    <module>cluster/rpc</module>
+    <module>cluster/gossip</module>
+    <module>tools/raft-messages</module>
+    <module>cluster/consensus</module>
+    <module>cluster/grpc</module>
+    <module>server/probes</module>
+    <module>server/runtime</module>
+    <module>server/migration</module>
+    <module>server/grpc</module>
+    <module>mesh/control</module>
+    <module>agent/ui</module>
+    <module>agent/heartbeat</module>
     <module>agent/cloud</module>
     <module>agent/config</module>
     <module>agent/local</module>
@@ -53,10 +53,10 @@
     <module>sdk/embedded</module>
     <module>sdk/testing</module>
     <module>sdk/spring-boot-starter</module>
-    <module>build/distribution</module>
-    <module>build/packages</module>
-    <module>bench</module>
-    <module>interop</module>
+    <module>packaging/distribution</module>
+    <module>packaging/packages</module>
+    <module>tests/bench</module>
+    <module>tests/end-to-end</module>
   </modules>
 
   <profiles>
@@ -113,7 +113,7 @@
       <!-- The applications for SpringCloudTest and SpringBootExampleTest; they need about 40 MB of additional libraries. -->
       <id>spring</id>
       <modules>
-        <module>interop/spring</module>
+        <module>tests/end-to-end/spring</module>
         <module>examples/spring-boot</module>
       </modules>
     </profile>
@@ -272,7 +272,7 @@
     <test.excluded>slow</test.excluded>
     <!--
       A test that hangs times out with a thread dump. Tests run on a separate thread, because a blocking socket read cannot be interrupted.
-      The extensions, in build/test-support, set Awaitility's default timeout and track the processes that tests start.
+      The extensions, in tools/test-support, set Awaitility's default timeout and track the processes that tests start.
     -->
     <test.junit>
       junit.jupiter.execution.timeout.threaddump.enabled=true

@@ -1,5 +1,5 @@
 # Weekly dependency updates. This configuration has not yet run on a hosted service.
-# The clients under interop/src/test/resources are left out: their versions are part of what the tests check.
+# The clients under tests/end-to-end/src/test/resources are left out: their versions are part of what the tests check.
 version: 2
 updates:
   - package-ecosystem: maven
@@ -15,7 +15,7 @@ updates:
       - dependency-name: com.alipay.sofa:jraft-core
       - dependency-name: org.rocksdb:rocksdbjni
   - package-ecosystem: npm
-    directories: [/ui, /interop/browser, /build/site]
+    directories: [/agent/ui, /tests/end-to-end/browser, /tools/site]
     schedule:
       interval: weekly
     groups:

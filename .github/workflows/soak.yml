@@ -57,4 +57,4 @@ jobs:
           include-hidden-files: true
           path: |
             .ci/logs
-            interop/target/browser/failed
+            tests/end-to-end/target/browser/failed

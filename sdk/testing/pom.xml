@@ -71,7 +71,7 @@
         <targetPath>META-INF</targetPath>
       </resource>
       <resource>
-        <directory>${maven.multiModuleProjectDirectory}/build/distribution/src/main/notices</directory>
+        <directory>${maven.multiModuleProjectDirectory}/tools/notices</directory>
         <targetPath>META-INF</targetPath>
       </resource>
     </resources>

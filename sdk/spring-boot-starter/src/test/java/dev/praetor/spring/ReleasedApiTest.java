@@ -14,7 +14,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Checks the released interfaces that need Spring. The architecture tests of {@code interop} check the others. */
 final class ReleasedApiTest {
-    private static final Path BASELINE = Path.of("../../interop/src/test/resources/released/interfaces.txt");
+    private static final Path BASELINE = Path.of("../../tests/end-to-end/src/test/resources/released/interfaces.txt");
 
     @Test
     void releasedPropertiesStillExist() throws IOException {

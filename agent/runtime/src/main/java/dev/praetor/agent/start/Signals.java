@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Handles SIGINT, SIGTERM, SIGALRM and SIGUSR1 on JVM threads (spec/cli.md section 1.7). */
+/** Handles SIGINT, SIGTERM, SIGALRM and SIGUSR1 on JVM threads (docs/internals/consul/cli.md section 1.7). */
 public final class Signals {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent");

@@ -38,7 +38,7 @@ class KvImportCasesTest {
     private Path directory;
 
     static List<String> cases() throws IOException {
-        return Files.readAllLines(Path.of("../ui/src/text/keyFile.cases.txt")).stream()
+        return Files.readAllLines(Path.of("../agent/ui/src/text/keyFile.cases.txt")).stream()
                 .filter(line -> !line.startsWith("#"))
                 .toList();
     }

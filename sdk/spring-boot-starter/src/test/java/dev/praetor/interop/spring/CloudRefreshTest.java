@@ -30,7 +30,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.event.EventListener;
 
-/** In this package, because interop/spring-versions runs the starter's other tests without Spring Cloud. */
+/** In this package, because tests/end-to-end/spring-versions runs the starter's other tests without Spring Cloud. */
 @Tag("slow")
 @PraetorTest
 final class CloudRefreshTest {

@@ -1,0 +1,93 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>dev.praetor</groupId>
+    <artifactId>praetor</artifactId>
+    <version>0.10.0</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>praetor-packages</artifactId>
+  <packaging>pom</packaging>
+  <name>Praetor packages</name>
+  <description>Archives, Debian packages, RPMs and container images that bundle a Java runtime.</description>
+  <properties>
+    <!-- Tells make.sh what Maven was asked for, so that a plain `mvn verify` does not build packages that it would not test. -->
+    <packages.goals>goals ${session.goals}</packages.goals>
+  </properties>
+  <profiles>
+    <profile>
+      <id>packages</id>
+      <properties>
+        <packages.goals>package</packages.goals>
+      </properties>
+    </profile>
+  </profiles>
+  <dependencies>
+    <dependency>
+      <!-- Orders the build: the packages are created from this module's target directory. -->
+      <groupId>dev.praetor</groupId>
+      <artifactId>praetor-distribution</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+    </dependency>
+  </dependencies>
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>native-libraries</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/native</outputDirectory>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>io.netty</groupId>
+                  <artifactId>netty-transport-native-epoll</artifactId>
+                  <version>${netty.version}</version>
+                  <classifier>linux-x86_64</classifier>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>io.netty</groupId>
+                  <artifactId>netty-transport-native-epoll</artifactId>
+                  <version>${netty.version}</version>
+                  <classifier>linux-aarch_64</classifier>
+                </artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>make</id>
+            <phase>package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>sh</executable>
+              <arguments>
+                <argument>${project.basedir}/src/main/build/make.sh</argument>
+                <argument>${maven.multiModuleProjectDirectory}/packaging/distribution/target/praetor</argument>
+                <argument>${project.build.directory}</argument>
+                <argument>${project.version}</argument>
+                <argument>${packages.goals}</argument>
+              </arguments>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+</project>
