@@ -241,8 +241,8 @@ class CommandLineTest {
     void listsMembersInColumns() {
         response =
                 "[{\"Name\":\"n2\",\"Addr\":\"::1\",\"Port\":8301,\"Status\":4,\"Tags\":{\"role\":\"node\",\"build\":\"1.21.4:x\","
-                    + "\"vsn\":\"2\",\"dc\":\"dc1\",\"segment\":\"\"}},{\"Name\":\"server-1\",\"Addr\":\"10.0.0.1\",\"Port\":8301,"
-                    + "\"Status\":1,\"Tags\":{\"role\":\"consul\",\"build\":\"1.21.4:x\",\"vsn\":\"2\",\"dc\":\"dc1\"}}]";
+                        + "\"vsn\":\"2\",\"dc\":\"dc1\",\"segment\":\"\"}},{\"Name\":\"server-1\",\"Addr\":\"10.0.0.1\",\"Port\":8301,"
+                        + "\"Status\":1,\"Tags\":{\"role\":\"consul\",\"build\":\"1.21.4:x\",\"vsn\":\"2\",\"dc\":\"dc1\"}}]";
         assertThat(run("members")).isZero();
         assertThat(out())
                 .isEqualTo("Node      Address        Status  Type    Build   Protocol  DC   Partition  Segment\n"

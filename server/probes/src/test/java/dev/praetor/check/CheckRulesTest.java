@@ -84,7 +84,7 @@ class CheckRulesTest {
     void acceptsSnakeCaseWhereConsulDoes() {
         CheckDefinition check = check(
                 "\"ttl\":\"1h\",\"service_id\":\"s\",\"tls_skip_verify\":true,\"tcp_use_tls\":true,"
-                    + "\"tls_server_name\":\"n\",\"deregister_critical_service_after\":\"2m\",\"disable_redirects\":true");
+                        + "\"tls_server_name\":\"n\",\"deregister_critical_service_after\":\"2m\",\"disable_redirects\":true");
         assertThat(check.serviceId()).isEqualTo("s");
         assertThat(check.probe().tlsSkipVerify()).isTrue();
         assertThat(check.probe().tcpUseTLS()).isTrue();

@@ -164,7 +164,7 @@ class ConfigLoaderTest {
         Path file = Files.writeString(
                 directory.resolve("config.json"),
                 "{\"segments\":null,\"version\":\"1.21.4\",\"ports\":{\"https\":8501},\"connect\":"
-                    + "{\"enabled\":true,\"ca_config\":{\"any\":1}},\"performance\":{\"raft_multiplier\":1},\"bootstrap\":true}");
+                        + "{\"enabled\":true,\"ca_config\":{\"any\":1}},\"performance\":{\"raft_multiplier\":1},\"bootstrap\":true}");
         RuntimeConfig config = ConfigLoader.load(sources(true, List.of(file.toString())), HOST);
         assertThat(config.node().bootstrap()).isTrue();
     }
@@ -174,7 +174,7 @@ class ConfigLoaderTest {
         Path one = Files.writeString(
                 directory.resolve("b.json"),
                 "{\"node_name\":\"b\",\"retry_join\":[\"j1\"],"
-                    + "\"node_meta\":{\"x\":\"1\"},\"service\":{\"name\":\"s1\"},\"services\":[{\"name\":\"s0\"}]}");
+                        + "\"node_meta\":{\"x\":\"1\"},\"service\":{\"name\":\"s1\"},\"services\":[{\"name\":\"s0\"}]}");
         Files.writeString(directory.resolve("a.json"), "{\"node_name\":\"a\",\"retry_join\":[\"j0\"]}");
         Files.writeString(directory.resolve("c.txt"), "not read");
         ConfigSources sources = new ConfigSources(

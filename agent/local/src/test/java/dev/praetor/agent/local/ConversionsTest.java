@@ -35,7 +35,7 @@ class ConversionsTest {
                 .containsEntry("lan_ipv6", new ServiceAddress("2001:db8::1", 1));
         assertThat(service(
                                 "{\"Name\":\"v\",\"Address\":\"10.1.1.1\",\"Port\":80,\"TaggedAddresses\":{\"lan\":{\"Address\":"
-                                    + "\"10.1.1.2\",\"Port\":81},\"lan_ipv4\":{\"Address\":\"10.9.9.9\",\"Port\":9}}}")
+                                        + "\"10.1.1.2\",\"Port\":81},\"lan_ipv4\":{\"Address\":\"10.9.9.9\",\"Port\":9}}}")
                         .taggedAddresses())
                 .containsEntry("lan", new ServiceAddress("10.1.1.2", 81))
                 .containsEntry("lan_ipv4", new ServiceAddress("10.9.9.9", 9))

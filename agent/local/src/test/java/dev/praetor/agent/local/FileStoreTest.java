@@ -92,9 +92,9 @@ class FileStoreTest {
         Files.writeString(
                 directory.resolve("services").resolve(WEB),
                 "{\"Token\":\"\",\"Service\":{\"ID\":\"web\",\"Service\":\"web\",\"Tags\":[\"a\"],\"Address\":\"\",\"Meta\":null,"
-                    + "\"Port\":80,\"Weights\":{\"Passing\":1,\"Warning\":1},\"EnableTagOverride\":false,\"Proxy\":{\"Mode\":"
-                    + "\"\",\"MeshGateway\":{},\"Expose\":{}},\"Connect\":{},\"PeerName\":\"\",\"CreateIndex\":0,"
-                    + "\"ModifyIndex\":0},\"Source\":\"remote\"}");
+                        + "\"Port\":80,\"Weights\":{\"Passing\":1,\"Warning\":1},\"EnableTagOverride\":false,\"Proxy\":{\"Mode\":"
+                        + "\"\",\"MeshGateway\":{},\"Expose\":{}},\"Connect\":{},\"PeerName\":\"\",\"CreateIndex\":0,"
+                        + "\"ModifyIndex\":0},\"Source\":\"remote\"}");
         try (FileStore store = new FileStore(directory)) {
             assertThat(store.load().services())
                     .extracting(LocalService::service)

@@ -27,8 +27,8 @@ final class SplitClusterAlarm implements PoolListener {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent");
     private static final String FIX = "choose the cluster to keep; stop all servers of the other clusters, remove"
-        + " bootstrap from their configuration, run praetor operator raft repair -yes on their data directories, and"
-        + " start them again (see docs/operate/failures/split-cluster.md#servers-belong-to-different-raft-clusters)";
+            + " bootstrap from their configuration, run praetor operator raft repair -yes on their data directories, and"
+            + " start them again (see docs/operate/failures/split-cluster.md#servers-belong-to-different-raft-clusters)";
     private static final String FIX_AFTER_RECOVERY = "the cluster was recovered from lost quorum; stop the servers that"
             + " the recovery gave up (see docs/operate/failures/split-cluster.md#when-a-lost-server-returns)";
 

@@ -71,7 +71,7 @@ class WatchProgressTest {
                         200,
                         "4",
                         "[{\"LockIndex\":0,\"Key\":\"a\",\"Flags\":18446744073709551615,\"Value\":null,\"CreateIndex\":4,"
-                            + "\"ModifyIndex\":4}]"))))
+                                + "\"ModifyIndex\":4}]"))))
                 .isEqualTo("4 {\"Key\":\"a\",\"CreateIndex\":4,\"ModifyIndex\":4,\"LockIndex\":0,"
                         + "\"Flags\":18446744073709551615,\"Value\":null,\"Session\":\"\"}");
     }

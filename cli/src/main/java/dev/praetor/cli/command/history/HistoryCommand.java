@@ -14,8 +14,8 @@ public final class HistoryCommand extends JournalCommand {
             "kind",
             "",
             "Comma-separated kinds: key, node, service, check, config, token, policy, role, auth-method, binding-rule,"
-                + " trial, restore or leader, and maintenance for only the drains among the checks. The default is all"
-                + " but leader.");
+                    + " trial, restore or leader, and maintenance for only the drains among the checks. The default is all"
+                    + " but leader.");
     private final Setting<String> node = flags.string("node", "", "Selects a node with its services and checks.");
     private final Setting<String> since = flags.string("since", "", "Lists only the changes after this point.");
     private final Setting<String> until = flags.string("until", "", "Lists only the changes up to this point.");

@@ -18,8 +18,8 @@ class PolicyCommandsTest {
 
     private static final String ID = "eb2a4a5c-0000-4000-8000-000000000001";
     private static final String POLICY = "{\"ID\":\"" + ID + "\",\"Name\":\"app\",\"Description\":\"an"
-                                                           + " app\",\"Rules\":\"acl ="
-                                                           + " \\\"read\\\"\",\"Datacenters\":[\"dc1\",\"dc2\"],\"Hash\":\"AP8=\",\"CreateIndex\":3,\"ModifyIndex\":4}";
+            + " app\",\"Rules\":\"acl ="
+            + " \\\"read\\\"\",\"Datacenters\":[\"dc1\",\"dc2\"],\"Hash\":\"AP8=\",\"CreateIndex\":3,\"ModifyIndex\":4}";
 
     private final FakeAgent agent = new FakeAgent();
 

@@ -231,7 +231,7 @@ class TokenCommandsTest {
             {
                 "create",
                 "Cannot create a token without specifying -policy-name, -policy-id, -role-name, -role-id,"
-                    + " -service-identity, -node-identity, -templated-policy, or -templated-policy-file at least once"
+                        + " -service-identity, -node-identity, -templated-policy, or -templated-policy-file at least once"
             },
             {"create -node-identity=n", "Malformed -node-identity argument: \"n\""},
             {"create -service-identity=a:b:c", "Malformed -service-identity argument: \"a:b:c\""},

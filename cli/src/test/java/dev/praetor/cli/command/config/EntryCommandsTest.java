@@ -90,8 +90,8 @@ class EntryCommandsTest {
         assertThat(read("service-defaults", "shown"))
                 .startsWith(
                         "{'Kind':'service-defaults','Name':'shown','TransparentProxy':{},'MeshGateway':{},'Expose':{},"
-                            + "'UpstreamConfig':{'Defaults':{'Limits':{'MaxConnections':null,'MaxPendingRequests':5,"
-                            + "'MaxConcurrentRequests':null},'MeshGateway':{}}},'Meta':{'empty':''},'CreateIndex':");
+                                + "'UpstreamConfig':{'Defaults':{'Limits':{'MaxConnections':null,'MaxPendingRequests':5,"
+                                + "'MaxConcurrentRequests':null},'MeshGateway':{}}},'Meta':{'empty':''},'CreateIndex':");
         assertThat(read("service-intentions", "shown"))
                 .contains("[{'Name':'web','Peer':'west','Action':'allow','Precedence':9,'Type':'consul'}]");
     }

@@ -64,9 +64,9 @@ class AwsBearerTokenTest {
         assertThat(part(token, "iam_request_headers"))
                 .isEqualTo(
                         "{\"Authorization\":[\"AWS4-HMAC-SHA256 Credential=AKIAX/20261223/us-east-1/sts/aws4_request,"
-                            + " SignedHeaders=content-length;content-type;host;x-amz-date,"
-                            + " Signature=22bbc0ec8ce902a45845a2cdde6951936cb75840aee0a3bbff40b0cf916ddbc1\"],\"Content-Length\":[\"43\"],\"Content-Type\":[\"application/x-www-form-urlencoded;"
-                            + " charset=utf-8\"],\"X-Amz-Date\":[\"20261223T162734Z\"]}");
+                                + " SignedHeaders=content-length;content-type;host;x-amz-date,"
+                                + " Signature=22bbc0ec8ce902a45845a2cdde6951936cb75840aee0a3bbff40b0cf916ddbc1\"],\"Content-Length\":[\"43\"],\"Content-Type\":[\"application/x-www-form-urlencoded;"
+                                + " charset=utf-8\"],\"X-Amz-Date\":[\"20261223T162734Z\"]}");
     }
 
     @Test

@@ -89,10 +89,10 @@ class ServicesCommandsTest {
                 "-partition=p");
         assertThat(agent.lastRequest())
                 .isEqualTo("PUT /v1/agent/service/register?dc=d&partition=p"
-                               + " {\"Address\":\"h\",\"ID\":\"i\",\"Kind\":\"k\","
-                               + "\"Meta\":{\"\":\"b\",\"a\":\"=\"},\"Name\":\"x\",\"Port\":16,\"SocketPath\":\"/x\","
-                               + "\"TaggedAddresses\":{\"\":{\"Address\":\"\",\"Port\":1},\"a\":{\"Address\":\"::1\",\"Port\":80}},"
-                               + "\"Tags\":[\"\",\"a\"]}");
+                        + " {\"Address\":\"h\",\"ID\":\"i\",\"Kind\":\"k\","
+                        + "\"Meta\":{\"\":\"b\",\"a\":\"=\"},\"Name\":\"x\",\"Port\":16,\"SocketPath\":\"/x\","
+                        + "\"TaggedAddresses\":{\"\":{\"Address\":\"\",\"Port\":1},\"a\":{\"Address\":\"::1\",\"Port\":80}},"
+                        + "\"Tags\":[\"\",\"a\"]}");
     }
 
     @Test

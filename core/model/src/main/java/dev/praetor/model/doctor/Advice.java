@@ -61,8 +61,8 @@ public record Advice(Situation situation) {
                         + " server with: praetor operator raft repair -delete-set-aside DATA_DIR";
             case HISTORIES_CONFLICT ->
                 "Compare the sides with stale reads, and choose the one whose writes you need. Stop all servers of the"
-                    + " other side, run \"praetor operator raft repair -yes DATA_DIR\" on each, and start them. They"
-                    + " set their own data aside; see docs/operate/failures/split-cluster.md#choose-a-side";
+                        + " other side, run \"praetor operator raft repair -yes DATA_DIR\" on each, and start them. They"
+                        + " set their own data aside; see docs/operate/failures/split-cluster.md#choose-a-side";
             case RAFT_SNAPSHOT_FAILING ->
                 "Free up space for data_dir on " + names
                         + ", or correct the error shown. The snapshot is retried at each raft_snapshot_interval";

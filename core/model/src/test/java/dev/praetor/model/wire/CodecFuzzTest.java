@@ -21,9 +21,9 @@ class CodecFuzzTest {
 
     private static final String SEED_BODY =
             "{\"Node\":\"n\",\"Address\":\"10.0.0.1\",\"NodeMeta\":{\"a\":\"b\",\"é\":\"\\u00e9\"},\"Service\":{\"ID\":\"w\","
-                + "\"Service\":\"web\",\"Tags\":[\"a\",null],\"Port\":80,\"Weights\":{\"Passing\":1},\"Proxy\":{\"Config\":"
-                + "{\"x\":[1,2.5e3,true,null,{\"y\":{}}]},\"Upstreams\":[{\"DestinationName\":\"d\",\"local_bind_port\":1}]}},"
-                + "\"Checks\":[{\"CheckID\":\"c\",\"Definition\":{\"Interval\":\"10s\",\"Header\":{\"h\":[\"v\"]}}}]}";
+                    + "\"Service\":\"web\",\"Tags\":[\"a\",null],\"Port\":80,\"Weights\":{\"Passing\":1},\"Proxy\":{\"Config\":"
+                    + "{\"x\":[1,2.5e3,true,null,{\"y\":{}}]},\"Upstreams\":[{\"DestinationName\":\"d\",\"local_bind_port\":1}]}},"
+                    + "\"Checks\":[{\"CheckID\":\"c\",\"Definition\":{\"Interval\":\"10s\",\"Header\":{\"h\":[\"v\"]}}}]}";
 
     @ParameterizedTest
     @SeedSource(count = 4)

@@ -66,8 +66,8 @@ class JsonDecodingTest {
                 "{\"Service\":{\"Proxy\":{\"Upstreams\":5}}} => json: cannot unmarshal number into Go struct field"
                         + " NodeService.Service.Proxy.Alias.Upstreams of type structs.Upstreams",
                 "{\"Service\":{\"Proxy\":{\"Upstreams\":[{\"LocalBindPort\":\"x\"}]}}} => json: cannot unmarshal"
-                    + " string into Go struct field NodeService.Service.Proxy.Alias.Upstreams.Alias.LocalBindPort of"
-                    + " type int",
+                        + " string into Go struct field NodeService.Service.Proxy.Alias.Upstreams.Alias.LocalBindPort of"
+                        + " type int",
                 "{\"Service\":{\"Proxy\":{\"Expose\":{\"Paths\":[{\"listener_port\":\"x\"}]}}}} => json: cannot"
                         + " unmarshal string into Go struct field"
                         + " NodeService.Service.Proxy.Alias.Expose.Paths.listener_port of type int",

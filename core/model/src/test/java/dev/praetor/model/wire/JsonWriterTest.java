@@ -62,7 +62,7 @@ class JsonWriterTest {
         assertThat(json(definition, HealthCheckDefinitionCodec.INSTANCE))
                 .isEqualTo(
                         "{\"Interval\":\"-5s\",\"OutputMaxSize\":10,\"Timeout\":\"1.5µs\",\"DeregisterCriticalServiceAfter\":\"1h0m0s\","
-                            + "\"HTTP\":\"http://x\",\"TTL\":30000000000}");
+                                + "\"HTTP\":\"http://x\",\"TTL\":30000000000}");
     }
 
     @Test

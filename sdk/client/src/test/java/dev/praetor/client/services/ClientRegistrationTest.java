@@ -45,8 +45,8 @@ final class ClientRegistrationTest {
         assertThat(request.body())
                 .isEqualTo(
                         "{\"ID\":\"w1\",\"Name\":\"worker\",\"Port\":0,\"Address\":\"\",\"Tags\":[\"v2\"],\"Meta\":{\"a\":\"b\"},"
-                            + "\"Checks\":[{\"CheckID\":\"service:w1:0\",\"Name\":\"heartbeat\",\"DeregisterCriticalServiceAfter\":\"1m\","
-                            + "\"TTL\":\"12s\",\"Status\":\"passing\"}]}");
+                                + "\"Checks\":[{\"CheckID\":\"service:w1:0\",\"Name\":\"heartbeat\",\"DeregisterCriticalServiceAfter\":\"1m\","
+                                + "\"TTL\":\"12s\",\"Status\":\"passing\"}]}");
         request.respond(200, "", "");
         assertThat(registered.join().id()).isEqualTo("w1");
     }

@@ -27,9 +27,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class CitedPagesTest {
 
     /** Recordings, generated and third-party files, and code that names pages which do not exist. */
-    private static final Pattern UNCHECKED = Pattern.compile("\\.(?:md|png|gz|jar|zip)$|package-lock\\.json$|^agent/ui/dist/"
-            + "|/resources/(?:golden|released)/|/notices/licenses/|/(?:CitedPages|DocumentLinks|SoakScript)Test\\.java$"
-            + "|^tools/site/\\.vitepress/pages\\.ts$");
+    private static final Pattern UNCHECKED =
+            Pattern.compile("\\.(?:md|png|gz|jar|zip)$|package-lock\\.json$|^agent/ui/dist/"
+                    + "|/resources/(?:golden|released)/|/notices/licenses/|/(?:CitedPages|DocumentLinks|SoakScript)Test\\.java$"
+                    + "|^tools/site/\\.vitepress/pages\\.ts$");
 
     /** Skips Markdown links. They are the source of a generated page, where {@link DocumentLinksTest} checks them. */
     private static final Pattern CITATION = Pattern.compile("(?<![\\w/.-])(?<!]\\()(?<path>[\\w/.-]*\\w\\.md)\\b"
@@ -71,7 +72,8 @@ final class CitedPagesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"docs/monitoring/alerts.yml", "docs/monitoring/dashboard.json", "agent/ui/src/A.tsx", ".ci/run"})
+    @ValueSource(
+            strings = {"docs/monitoring/alerts.yml", "docs/monitoring/dashboard.json", "agent/ui/src/A.tsx", ".ci/run"})
     void readsEveryKindOfFile(String file, @TempDir Path root) throws IOException {
         assertThat(badCitations(sample(root, file, "See docs/missing.md.")))
                 .containsExactly(file + ": docs/missing.md");

@@ -15,7 +15,8 @@ final class DifferentialTesterTest {
     @Test
     void reportsInventedBugs(@TempDir Path directory) {
         ExternalProgram.require("python3");
-        String tester = Executable.root().resolve("tests/end-to-end/differential").toString();
+        String tester =
+                Executable.root().resolve("tests/end-to-end/differential").toString();
 
         String output = ExternalProgram.run(directory, Map.of(), "python3", "-Bm", "unittest", "discover", tester);
 

@@ -24,7 +24,7 @@ final class EmittedMetrics {
             "gauge", "\\.(?:gauge|gaugeFamily|restrictedGauge)\\(|new Reading\\((?=\"host)|new GaugeValue\\(",
             "counter",
                     "\\.counter\\(|named::increment,"
-                        + " |(?:metrics|named\\(\\))\\.increment\\(|DualCounter\\.of\\(metrics, | count\\((?=\"serf)",
+                            + " |(?:metrics|named\\(\\))\\.increment\\(|DualCounter\\.of\\(metrics, | count\\((?=\"serf)",
             "sample",
                     "[mM]etrics(?:\\(\\))?\\.sample\\(|named::add, |named\\(\\)\\.add\\(\\w+, |\\bsample\\((?=\"serf)");
 

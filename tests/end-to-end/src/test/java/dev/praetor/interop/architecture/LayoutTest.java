@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 
 /** The directories and packages are as the architecture page shows them. */
 final class LayoutTest {
-    private static final List<String> LOWEST_FIRST =
-            List.of("tools", "core", "cluster", "server", "mesh", "agent", "cli", "sdk", "examples", "packaging", "tests");
+    private static final List<String> LOWEST_FIRST = List.of(
+            "tools", "core", "cluster", "server", "mesh", "agent", "cli", "sdk", "examples", "packaging", "tests");
 
     private final Path root = Executable.root();
 

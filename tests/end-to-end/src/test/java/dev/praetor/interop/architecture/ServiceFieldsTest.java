@@ -67,7 +67,7 @@ final class ServiceFieldsTest {
         // Consul accepts and ignores the same fields.
         assertOmits(
                 "socketPath createIndex contentHash connect peerName namespace partition datacenter locality"
-                    + " proxy.mode proxy.envoyExtensions proxy.config proxy.upstreams proxy.expose proxy.accessLogs",
+                        + " proxy.mode proxy.envoyExtensions proxy.config proxy.upstreams proxy.expose proxy.accessLogs",
                 load("model.txn.body.ServiceBody"),
                 (a, b) -> call(a, "toNodeService").equals(call(b, "toNodeService")));
     }

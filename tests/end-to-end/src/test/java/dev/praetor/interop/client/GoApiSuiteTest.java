@@ -46,7 +46,9 @@ class GoApiSuiteTest {
     private void runSuite(String executable) throws IOException, InterruptedException {
         Path outputFile = directory.resolve("printed");
         ProcessBuilder builder = new ProcessBuilder(
-                        Executable.root().resolve("tests/end-to-end/go-api-suite/run").toString(),
+                        Executable.root()
+                                .resolve("tests/end-to-end/go-api-suite/run")
+                                .toString(),
                         System.getProperty("praetor.go.tests", ""))
                 .redirectErrorStream(true)
                 .redirectOutput(outputFile.toFile());

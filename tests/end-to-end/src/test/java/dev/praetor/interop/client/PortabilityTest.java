@@ -36,8 +36,9 @@ final class PortabilityTest {
         Prerequisites.assume(isolated(directory, "true").status() == 0, "needs a machine that allows containers");
         ExternalProgram.copy("portability", directory);
         WindowsFileRules.write(directory.resolve("patch"));
-        String installation =
-                Executable.root().resolve("packaging/distribution/target/praetor").toString();
+        String installation = Executable.root()
+                .resolve("packaging/distribution/target/praetor")
+                .toString();
         String classPath = Stream.of(Application.class, PraetorClient.class, PraetorServer.class, Extension.class)
                 .map(OlderJavaTest::jar)
                 .collect(Collectors.joining(File.pathSeparator));

@@ -29,7 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 90, unit = TimeUnit.MINUTES)
 final class VirtualMachineTest {
 
-    private static final Path RESOURCES = Executable.root().resolve("tests/end-to-end/src/test/resources/virtual-machine");
+    private static final Path RESOURCES =
+            Executable.root().resolve("tests/end-to-end/src/test/resources/virtual-machine");
     private static final Duration LIMIT = Duration.ofHours(1);
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)

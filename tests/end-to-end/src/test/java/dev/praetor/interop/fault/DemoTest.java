@@ -45,7 +45,9 @@ final class DemoTest {
         Programs.output(List.of(
                 "cp",
                 "-a",
-                Executable.root().resolve("packaging/distribution/target/praetor").toString(),
+                Executable.root()
+                        .resolve("packaging/distribution/target/praetor")
+                        .toString(),
                 home.toString()));
         Programs.output(List.of("chmod", "-R", "a+rX,go-w", shared.toString()));
         launcher = home.resolve("praetor");

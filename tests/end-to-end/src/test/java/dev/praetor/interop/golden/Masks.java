@@ -34,7 +34,7 @@ final class Masks {
             "CreateIndex|ModifyIndex|Index|LastIndex|RaftIndex|AppliedIndex|CommitIndex|LastLogIndex|JobModifyIndex|LTime|ExtraIndex");
     private static final Pattern SECRET_NAME = Pattern.compile(
             "Coord|Vec|Height|LastContact|StableSince|SerialNumber|CertPEM|PrivateKeyPEM|RootCert|SigningKeyID|Hash|ContentHash"
-                + "|NotBefore|NotAfter|ValidAfter|ValidBefore|RTT");
+                    + "|NotBefore|NotAfter|ValidAfter|ValidBefore|RTT");
 
     private record Rule(Pattern pattern, String replacement) {
         Rule(String pattern, String replacement) {

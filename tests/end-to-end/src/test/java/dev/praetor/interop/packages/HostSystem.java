@@ -66,7 +66,8 @@ final class HostSystem {
 
     /** Returns the file in {@code packaging/packages/target} with the given suffix. */
     static Path builtPackage(String suffix) throws IOException {
-        return find(suffix).orElseThrow(() -> new AssertionError("no file *" + suffix + " in packaging/packages/target"));
+        return find(suffix)
+                .orElseThrow(() -> new AssertionError("no file *" + suffix + " in packaging/packages/target"));
     }
 
     /**

@@ -36,7 +36,8 @@ final class ServiceUnitTest {
     }
 
     private static List<String> setting(String name) throws IOException {
-        return Files.readAllLines(Executable.root().resolve("packaging/packages/src/main/debian/praetor.service")).stream()
+        return Files.readAllLines(Executable.root().resolve("packaging/packages/src/main/debian/praetor.service"))
+                .stream()
                 .filter(line -> line.startsWith(name + "="))
                 .flatMap(line -> Stream.of(line.substring(name.length() + 1).split(" ", -1)))
                 .toList();

@@ -103,7 +103,7 @@ class AgentSettingsTest {
                 "b | catalog/register |"
                         + " {\"Node\":\"n\",\"Address\":\"10.0.0.1\",\"Service\":{\"Service\":\"b\",\"Ports\":%s}}",
                 "c | txn |"
-                    + " [{\"Service\":{\"Verb\":\"set\",\"Node\":\"n\",\"Service\":{\"Service\":\"c\",\"Ports\":%s}}}]"
+                        + " [{\"Service\":{\"Verb\":\"set\",\"Node\":\"n\",\"Service\":{\"Service\":\"c\",\"Ports\":%s}}}]"
             })
     void everyKindOfRegistrationValidatesAndStoresPorts(String service, String path, String body) {
         client.put("/v1/catalog/register", "{\"Node\":\"n\",\"Address\":\"10.0.0.1\"}");

@@ -242,7 +242,8 @@ final class PlannedRestartTest {
                 directory.resolve("manager"),
                 "#!/bin/sh\nexec python3 %s %d %s \"$@\"\n"
                         .formatted(
-                                Executable.root().resolve("tests/end-to-end/src/test/resources/integrations/hold-sockets.py"),
+                                Executable.root()
+                                        .resolve("tests/end-to-end/src/test/resources/integrations/hold-sockets.py"),
                                 port,
                                 Executable.path()));
         Files.setPosixFilePermissions(manager, PosixFilePermissions.fromString("rwx------"));

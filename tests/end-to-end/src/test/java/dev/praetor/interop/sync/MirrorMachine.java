@@ -38,8 +38,9 @@ final class MirrorMachine implements AutoCloseable {
                                 .status()
                         == 0,
                 "nginx with its configuration, HAProxy, PgBouncer, psql or pgrep");
-        String home =
-                Executable.root().resolve("packaging/distribution/target/praetor").toString();
+        String home = Executable.root()
+                .resolve("packaging/distribution/target/praetor")
+                .toString();
         Path log = directory.resolve("log");
         holder = new ProcessBuilder("unshare", "-mpf", "--mount-proc", "sh", SCRIPTS + "/machine.sh", home)
                 .directory(directory.toFile())

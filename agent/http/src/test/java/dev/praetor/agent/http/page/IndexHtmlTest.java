@@ -35,10 +35,10 @@ class IndexHtmlTest {
             """;
         assertThat(render(hcl, BUNDLED_HTML).replace("&quot;", "'"))
                 .isEqualTo("<base href=\"/x/\"><meta name=\"praetor-settings\" content=\"{'datacenter':'dc1',"
-                               + "'primaryDatacenter':'dc1','node':'n1','dnsDomain':'consul.','version':'1.21.4','praetorVersion':'unknown','praetorCommit':'unknown','aclsEnabled':true,"
-                               + "'metricsProvider':'p','metricsProviderOptions':{'a':null,'b':[1.50]},'metricsProxy':true,"
-                               + "'providerScripts':true,'dashboards':{'service':'https://127.0.0.1/d/{{Service.Name}}'}}\">"
-                               + " {{.ContentPath}}");
+                        + "'primaryDatacenter':'dc1','node':'n1','dnsDomain':'consul.','version':'1.21.4','praetorVersion':'unknown','praetorCommit':'unknown','aclsEnabled':true,"
+                        + "'metricsProvider':'p','metricsProviderOptions':{'a':null,'b':[1.50]},'metricsProxy':true,"
+                        + "'providerScripts':true,'dashboards':{'service':'https://127.0.0.1/d/{{Service.Name}}'}}\">"
+                        + " {{.ContentPath}}");
     }
 
     @Test

@@ -48,10 +48,10 @@ class TxnBodyTest {
     @Test
     void ignoresTheFieldsThatConsulIgnores() {
         NodeService service = decode("[{\"Service\":{\"Verb\":\"set\",\"Node\":\"n\",\"Service\":{\"Service\":\"a\","
-            + "\"SocketPath\":\"/s\",\"Locality\":{\"Region\":\"r\"},\"Connect\":{\"Native\":true},\"ModifyIndex\":3,"
-            + "\"Proxy\":{\"DestinationServiceName\":\"web\",\"Mode\":\"transparent\",\"Config\":{\"z\":1},"
-            + "\"MeshGateway\":{\"Mode\":\"remote\"},\"TransparentProxy\":{\"DialedDirectly\":true},"
-            + "\"Upstreams\":[{\"DestinationName\":\"d\"}]}}}}]")
+                        + "\"SocketPath\":\"/s\",\"Locality\":{\"Region\":\"r\"},\"Connect\":{\"Native\":true},\"ModifyIndex\":3,"
+                        + "\"Proxy\":{\"DestinationServiceName\":\"web\",\"Mode\":\"transparent\",\"Config\":{\"z\":1},"
+                        + "\"MeshGateway\":{\"Mode\":\"remote\"},\"TransparentProxy\":{\"DialedDirectly\":true},"
+                        + "\"Upstreams\":[{\"DestinationName\":\"d\"}]}}}}]")
                 .getFirst()
                 .service()
                 .service();
@@ -119,7 +119,7 @@ class TxnBodyTest {
                 "[{\"Service\":{\"Service\":{\"Weights\":{\"Passing\":\"x\"}}}}] => json: cannot unmarshal string into"
                         + " Go struct field AgentWeights.Service.Service.Weights.Passing of type int",
                 "[{\"Service\":{\"Service\":{\"Proxy\":{\"Mode\":5}}}}] => json: cannot unmarshal number into Go"
-                    + " struct field AgentServiceConnectProxyConfig.Service.Service.Proxy.Mode of type api.ProxyMode",
+                        + " struct field AgentServiceConnectProxyConfig.Service.Service.Proxy.Mode of type api.ProxyMode",
                 "[{\"Check\":{\"Check\":{\"Interval\":\"5s\"}}}] => json: unknown field \"Interval\"",
                 "[{\"Check\":{\"Check\":{\"Definition\":{\"Interval\":\"x\"}}}}] => time: invalid duration \"x\"",
                 "[{\"Check\":{\"Check\":{\"Definition\":{\"TCP\":1.5}}}}] => json: cannot unmarshal number into Go"

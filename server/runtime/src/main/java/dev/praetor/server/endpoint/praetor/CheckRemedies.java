@@ -73,9 +73,9 @@ final class CheckRemedies {
                         + " returns with the first response, and fails only if that check does.";
             case Exclusions.TYPE ->
                 "The servers keep this database out of discovery, and its own check cannot change that. Rebuild an old"
-                    + " or second primary as a replica, or repair a stale replica's replication. To return to an old"
-                    + " primary on purpose, stop the newer one, and remove this check with PUT"
-                    + " /v1/catalog/deregister.";
+                        + " or second primary as a replica, or repair a stale replica's replication. To return to an old"
+                        + " primary on purpose, stop the newer one, and remove this check with PUT"
+                        + " /v1/catalog/deregister.";
             case "alias" -> "This check mirrors another service or node. Its output names the failing check.";
             case "session" -> "Create a session with the name that this check tracks.";
             default ->
