@@ -112,9 +112,11 @@ record Follower(Id id, List<InstanceReport> reports) {
         return Objects.requireNonNullElse(reports.getFirst().checks(), InstanceChecks.UNKNOWN);
     }
 
-    /** Leaves out the node's checks. */
+    /** Leaves out the node's checks, unless the report does not list the checks. */
     boolean hasOwnWarning() {
-        return !checks().warning().isEmpty();
+        return reports.getFirst().checks() == null
+                ? !isPassing()
+                : !checks().warning().isEmpty();
     }
 
     /** Compares single checks too, because one that already warned would otherwise hide the others. */
