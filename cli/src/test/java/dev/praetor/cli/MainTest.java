@@ -2,6 +2,8 @@ package dev.praetor.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.agent.aws.AwsAccess;
+import dev.praetor.agent.aws.AwsClients;
 import dev.praetor.base.go.GoHosts;
 import dev.praetor.base.process.Programs;
 import java.io.IOException;
@@ -9,6 +11,7 @@ import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import javax.net.ssl.SSLSocketFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -28,6 +31,11 @@ final class MainTest {
     void firstLookupOfACommandIsNotCached(@TempDir Path directory) throws IOException {
         assertThat(run(Lookups.class, "-Djdk.net.hosts.file=" + directory.resolve("hosts")))
                 .endsWith("127.0.0.2 127.0.0.3");
+    }
+
+    @Test
+    void awsCredentialProvidersOfACommandTrustTheSystemsCas() throws IOException {
+        assertThat(run(AwsProvider.class, "-Daws.disableEc2Metadata=true")).endsWith("SystemSocketFactory");
     }
 
     private static String run(Class<?> main, String option) throws IOException {
@@ -50,6 +58,18 @@ final class MainTest {
                 Files.writeString(Path.of(System.getProperty("jdk.net.hosts.file")), address + " web.test\n");
                 System.out.print(" " + GoHosts.lookup("web.test")[0].getHostAddress());
             }
+        }
+    }
+
+    /** Prints the socket factory with which the SDK would fetch container credentials. It fetches nothing. */
+    static final class AwsProvider {
+
+        private AwsProvider() {}
+
+        public static void main(String[] arguments) throws IOException {
+            Main.configureJdk();
+            AwsClients.credentials(AwsAccess.ofKey("id", "secret", ""), "us-east-1");
+            System.out.println(SSLSocketFactory.getDefault().getClass().getName());
         }
     }
 

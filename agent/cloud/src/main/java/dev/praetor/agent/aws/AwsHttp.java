@@ -1,5 +1,6 @@
 package dev.praetor.agent.aws;
 
+import dev.praetor.base.DeferredSetup;
 import dev.praetor.base.go.GoHosts;
 import dev.praetor.base.proxy.ProxyAddress;
 import dev.praetor.base.proxy.ProxySettings;
@@ -32,6 +33,8 @@ public final class AwsHttp implements SdkHttpService, SdkHttpClient.Builder<AwsH
 
     /** Makes this the client of the whole SDK, including the STS clients that its credential chain creates. */
     static void install() {
+        // The SDK fetches container and instance credentials with the JDK's default settings, without this client.
+        DeferredSetup.complete();
         System.setProperty(SdkSystemSetting.SYNC_HTTP_SERVICE_IMPL.property(), AwsHttp.class.getName());
         // By default, the JDK does not send a proxy's password with CONNECT.
         System.getProperties().putIfAbsent("jdk.http.auth.tunneling.disabledSchemes", "");
