@@ -70,12 +70,13 @@ use_trained() {
     run_java dev.praetor.cli.training.Training "$1" "$2" "$address" "$3" ${4:+"$4"} >>"$cache.new/$1.log" 2>&1
 }
 
-# train_commands PID PORT: records the cache for commands by running some against an agent.
+# train_commands PID PORT: records the cache for commands by running some against an agent. Their output includes the
+# management token, and other users can read the logs, so only errors are logged.
 train_commands() {
     export CONSUL_HTTP_ADDR="$address:$2"
     # shellcheck disable=SC2086
     run_java $any_processor -XX:AOTCacheOutput="$cache.new/command.aot" dev.praetor.cli.training.CommandTraining \
-        "$1" "https://$address:$(($2 + 1))" "$cluster/commands" >"$cache.new/command.log" 2>&1
+        "$1" "https://$address:$(($2 + 1))" "$cluster/commands" >/dev/null 2>"$cache.new/command.log"
 }
 
 # Records the cache for commands against an in-memory server of their own.
