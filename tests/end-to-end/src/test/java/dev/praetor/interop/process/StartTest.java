@@ -170,7 +170,7 @@ final class StartTest {
         Path copy = Files.copy(Executable.root().resolve("praetor"), directory.resolve("praetor"));
         Files.copy(
                 Executable.root().resolve("tools/source-tree.sh"),
-                Files.createDirectory(directory.resolve("build")).resolve("source-tree.sh"));
+                Files.createDirectory(directory.resolve("tools")).resolve("source-tree.sh"));
         if (!version.isEmpty()) {
             Path maven = Files.writeString(directory.resolve("mvn"), "#!/bin/sh\necho Apache Maven " + version + "\n");
             assertThat(maven.toFile().setExecutable(true)).isTrue();
