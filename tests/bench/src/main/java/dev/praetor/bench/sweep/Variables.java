@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
 final class Variables {
 
     private static final Pattern REFERENCE = Pattern.compile("\\$\\{([\\w-]+)}");
-    private static final Pattern REPETITION = Pattern.compile("<<(\\S+) (.*?)(,?)>>");
+    private static final Pattern REPETITION = Pattern.compile("<<(\\S+) (.*?)(,?)>>", Pattern.DOTALL);
 
     /** The largest value of a key, less room for a call's number. */
     private static final int BLOB_BYTES = 512 * 1024 - 16;
@@ -55,7 +55,9 @@ final class Variables {
         generator.initialize(2048);
         KeyPair key = generator.generateKeyPair();
         Base64.Encoder base64 = Base64.getUrlEncoder().withoutPadding();
-        String claims = "{\"iss\": \"sweep\", \"aud\": \"consul\", \"sub\": \"svc-1\", \"exp\": 4000000000}";
+        // Without "nbf", a token becomes valid only minutes before it expires.
+        String claims =
+                "{\"iss\": \"sweep\", \"aud\": \"consul\", \"sub\": \"svc-1\", \"nbf\": 1, \"exp\": 4000000000}";
         String message = base64.encodeToString("{\"alg\": \"RS256\"}".getBytes(ISO_8859_1)) + "."
                 + base64.encodeToString(claims.getBytes(ISO_8859_1));
         Signature signature = Signature.getInstance("SHA256withRSA");

@@ -80,6 +80,11 @@ class RowTableTest {
     }
 
     @Test
+    void repeatsSeveralLinesOfAFile() {
+        assertThat(new Variables(Size.SMALL).expand("<<2 a#\nb#\n>>")).isEqualTo("a0\nb0\na1\nb1\n");
+    }
+
+    @Test
     void everyTableHasASetupAndDistinctRowsThatMeasureSomething() throws IOException {
         for (String name : Sweep.TABLES) {
             RowTable table = RowTable.load(name);
