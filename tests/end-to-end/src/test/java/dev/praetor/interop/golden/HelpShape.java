@@ -12,10 +12,8 @@ import java.util.regex.Pattern;
 final class HelpShape {
 
     private static final Pattern USAGE = Pattern.compile("^Usage: (?:consul|praetor)( .*)$", Pattern.MULTILINE);
-    /** Praetor accepts {@code -namespace} and {@code -partition}, but does not list them. */
-    private static final Pattern FLAG =
-            Pattern.compile("^ {2}(?!-(?:namespace|partition)=<default>)(-[\\w-]+(?:=\\S+)?)", Pattern.MULTILINE);
-
+    private static final Pattern FLAG = Pattern.compile("^ {2}(-[\\w-]+(?:=\\S+)?)", Pattern.MULTILINE);
+    private static final Pattern UNLISTED_FLAG = Pattern.compile(" -(?:namespace|partition)=<default>");
     private static final Pattern SUBCOMMANDS =
             Pattern.compile("^(?:Subcommands|Available commands are):$", Pattern.MULTILINE);
     private static final Pattern SUBCOMMAND = Pattern.compile("^ {4}([a-z][\\w-]*)(?: {2,}|$)", Pattern.MULTILINE);
@@ -36,6 +34,11 @@ final class HelpShape {
         List<String> commands = subcommands.find() ? sorted(SUBCOMMAND, rest.substring(subcommands.end())) : List.of();
         return text.substring(0, usage.start()) + "Usage: consul" + usage.group(1)
                 + section("flags", sorted(FLAG, rest)) + section("subcommands", commands) + "\n";
+    }
+
+    /** Removes {@code -namespace} and {@code -partition} from Consul's reduced help, because Praetor's omits them. */
+    static String withoutUnlistedFlags(String recorded) {
+        return UNLISTED_FLAG.matcher(recorded).replaceAll("");
     }
 
     private static List<String> sorted(Pattern pattern, String text) {

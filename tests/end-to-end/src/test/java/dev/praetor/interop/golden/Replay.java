@@ -35,15 +35,17 @@ final class Replay {
 
     private final Agents agents;
     private final ListedSteps listed;
+    private final boolean isPraetor;
     private final HttpStep httpStep;
     private final CommandStep commandStep;
     private final DnsStep dnsStep;
 
-    Replay(Agents agents, Commands commands, ListedSteps listed, boolean checksOpenApi) {
+    Replay(Agents agents, Commands commands, ListedSteps listed, boolean isPraetor) {
         this.agents = agents;
         this.listed = listed;
+        this.isPraetor = isPraetor;
         Masks masks = new Masks(agents.variables().ports(), agents.directory().toString());
-        this.httpStep = new HttpStep(agents, masks, checksOpenApi);
+        this.httpStep = new HttpStep(agents, masks, isPraetor);
         this.commandStep = new CommandStep(agents, commands, masks);
         this.dnsStep = new DnsStep(agents, masks);
     }
@@ -229,6 +231,11 @@ final class Replay {
         Object expected = step.get("expect");
         Map<String, @Nullable Object> want =
                 expected == null ? new LinkedHashMap<>() : new LinkedHashMap<>(Paths.map(expected));
+        for (String stream : List.of("stdout", "stderr")) {
+            if (isPraetor && want.get(stream) instanceof String recorded) {
+                want.put(stream, HelpShape.withoutUnlistedFlags(recorded));
+            }
+        }
         want.computeIfPresent("json", (_, json) -> listed.withoutRace(key, json));
         got.computeIfPresent("json", (_, json) -> listed.withoutRace(key, json));
         if (Boolean.TRUE.equals(step.get("sort")) && want.containsKey("json") && got.containsKey("json")) {
