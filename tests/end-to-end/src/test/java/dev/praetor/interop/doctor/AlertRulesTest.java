@@ -202,6 +202,8 @@ final class AlertRulesTest {
         setPolicy(rules);
         noLeader.clears();
         hidden.clears();
+        // The check would be critical after the server's restart.
+        put("/v1/agent/check/deregister/wake", "");
     }
 
     /** Also changes a server's check, because discovery reads its targets again only when their index changes. */
