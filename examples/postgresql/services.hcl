@@ -9,6 +9,7 @@ service {
     postgresql = "postgres://monitor:monitor-secret@127.0.0.11:5440/postgres?sslmode=disable"
     role       = "primary"
     interval   = "1s"
+    timeout    = "3s"
   }
 }
 
@@ -21,6 +22,7 @@ service {
     postgresql = "postgres://monitor:monitor-secret@127.0.0.11:5440/postgres?sslmode=disable"
     role       = "replica"
     interval   = "1s"
+    timeout    = "3s"
   }
 }
 
@@ -33,6 +35,7 @@ service {
     postgresql = "postgres://monitor:monitor-secret@127.0.0.12:5440/postgres?sslmode=disable"
     role       = "primary"
     interval   = "1s"
+    timeout    = "3s"
   }
 }
 
@@ -45,6 +48,7 @@ service {
     postgresql = "postgres://monitor:monitor-secret@127.0.0.12:5440/postgres?sslmode=disable"
     role       = "replica"
     interval   = "1s"
+    timeout    = "3s"
   }
 }
 
@@ -57,6 +61,7 @@ service {
     postgresql = "postgres://monitor:monitor-secret@127.0.0.13:5440/postgres?sslmode=disable"
     role       = "primary"
     interval   = "1s"
+    timeout    = "3s"
   }
 }
 
@@ -69,5 +74,6 @@ service {
     postgresql = "postgres://monitor:monitor-secret@127.0.0.13:5440/postgres?sslmode=disable"
     role       = "replica"
     interval   = "1s"
+    timeout    = "3s"
   }
 }
