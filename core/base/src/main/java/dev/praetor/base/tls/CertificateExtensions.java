@@ -72,7 +72,8 @@ final class CertificateExtensions {
             }
             case ALTERNATIVE_NAMES -> {
                 DerReader names = value.read(SEQUENCE);
-                require(certificate.getSubjectAlternativeNames() != null || !names.hasNext());
+                // The JDK throws for an empty list, which OpenSSL's "email:copy" issues and Go accepts.
+                require(!names.hasNext() || certificate.getSubjectAlternativeNames() != null);
                 return alternativeNames(names);
             }
             case BASIC_CONSTRAINTS -> basicConstraints(value.read(SEQUENCE));

@@ -182,6 +182,15 @@ final class UnusualChainsTest {
     }
 
     @Test
+    void acceptsAnEmptyListOfAlternativeNames() throws Exception {
+        Extension empty = Extension.create(Extension.subjectAlternativeName, false, new DERSequence());
+        Identity root = issue(null, "root", ca(), empty);
+        assertThat(verdict(issue(root, "leaf", altName("dns:a.test")), root)).isEqualTo("accepted");
+        assertThat(verdict(issue(issue(root, "ca", ca(), empty), "leaf", empty), root))
+                .isEqualTo("accepted");
+    }
+
+    @Test
     void limitsTheWorkOfNameConstraints() throws Exception {
         GeneralName[] names = new GeneralName[501];
         Arrays.fill(names, name("dns:a"));
