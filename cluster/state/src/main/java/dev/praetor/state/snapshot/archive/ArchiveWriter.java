@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.zip.GZIPOutputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
+import org.apache.commons.io.output.CloseShieldOutputStream;
 import org.apache.commons.io.output.CountingOutputStream;
 
 /** Streams a snapshot archive in Consul's format (wire-rpc.md section 8.1). */
@@ -45,9 +46,10 @@ public final class ArchiveWriter {
      */
     public static void write(SnapshotMeta meta, StateSource state, Instant time, OutputStream out) throws IOException {
         GZIPOutputStream compressed = new GZIPOutputStream(out, BUFFER);
-        // The tar stream writes one block at a time. It is not closed, which after a failure would add a valid ending.
+        // The tar stream writes one block at a time.
         OutputStream buffered = new BufferedOutputStream(compressed, BUFFER);
-        TarArchiveOutputStream tar = new TarArchiveOutputStream(buffered);
+        // It also closes its target when a write fails, which would give a partial archive a valid ending.
+        TarArchiveOutputStream tar = new TarArchiveOutputStream(CloseShieldOutputStream.wrap(buffered));
         tar.setBigNumberMode(TarArchiveOutputStream.BIGNUMBER_STAR);
         Checksums sums = new Checksums(List.of(ArchiveReader.META, ArchiveReader.STATE));
         byte[] json = JsonWriter.encode(meta, SnapshotMetaCodec.INSTANCE);
