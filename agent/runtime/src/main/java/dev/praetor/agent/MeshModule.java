@@ -49,7 +49,7 @@ record MeshModule(MeshCertificates certificates, AgentMesh proxies) {
         Supplier<IntentionDefault> intentions = agent.access.defaults()::intentions;
         if (agent.config.deniesMeshWithoutAcls()) {
             LOG.warn("Proxies deny connections that no intention allows, because acl.default_policy is \"deny\", even"
-                    + " though ACLs are disabled.  Set default_intention_policy"
+                    + " though ACLs are disabled. Set default_intention_policy"
                     + " to \"deny\" to confirm this, or to \"allow\" to admit them");
         }
         AgentConnectEndpoints.register(agent.routes, http.api(), http.guard(), certificates::read, intentions);
