@@ -31,9 +31,9 @@ record CacheSource<Q, R>(Router router, Pacer pacer, CacheRequest<Q, R> request,
         return send(options(0));
     }
 
-    /** Returns a new sequence of blocking queries, which a server that is behind cannot take below a known index. */
-    BlockingQueryLoop.Subject<RpcResponse<R>> follow(long known) {
-        MonotonicReads<RpcResponse<R>> reads = new MonotonicReads<>(this::send, this::indexOf, known);
+    /** Returns a new sequence of blocking queries, which a server that is behind cannot take back in time. */
+    BlockingQueryLoop.Subject<RpcResponse<R>> follow() {
+        MonotonicReads<RpcResponse<R>> reads = new MonotonicReads<>(this::send, this::indexOf);
         return new BlockingQueryLoop.Subject<>(index -> reads.read(options(index)), this::indexOf);
     }
 
@@ -88,17 +88,6 @@ record CacheSource<Q, R>(Router router, Pacer pacer, CacheRequest<Q, R> request,
         return previous != null && isFromView(previous) && isFromView(response)
                 ? previousSize + HeapSize.growth(previous.value(), response.value())
                 : sizeOf(response);
-    }
-
-    /**
-     * Returns how long every change of a response is followed after its last read. Intentions and CA roots decide on
-     * access, so only the catalog may lag.
-     */
-    Duration followedFor(RpcResponse<R> response, long bytes) {
-        if (response.value() instanceof CatalogResponse && bytes > Freshness.SMALL_BYTES) {
-            return Freshness.LARGE_FOLLOWED_FOR;
-        }
-        return isFromView(response) ? Freshness.VIEW_FOLLOWED_FOR : Freshness.IDLE_EXPIRY;
     }
 
     private static boolean isFromView(RpcResponse<?> response) {

@@ -13,18 +13,6 @@ final class Freshness {
     /** The wait time of a background blocking query. Also the default and maximum wait time of a reader. */
     static final Duration BACKGROUND_WAIT = Duration.ofMinutes(10);
 
-    /** The memory of a response with about 30 instances. */
-    static final long SMALL_BYTES = 64 << 10;
-
-    /** How long a larger catalog response is kept fresh without a reader. */
-    static final Duration LARGE_FOLLOWED_FOR = Duration.ofMinutes(1);
-
-    /** The same for a small response from a view. Consul discards its view after this time. */
-    static final Duration VIEW_FOLLOWED_FOR = Duration.ofMinutes(20);
-
-    /** How long a reader waits for a paused entry to catch up. Resolvers give up after about 5 seconds. */
-    static final Duration CATCH_UP_WAIT = Duration.ofSeconds(3);
-
     private Freshness() {}
 
     /** Whether a response with this index satisfies a blocking query. Indexes are unsigned. */

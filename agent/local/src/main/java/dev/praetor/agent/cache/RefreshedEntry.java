@@ -13,18 +13,12 @@ import dev.praetor.protocol.RpcResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A response kept fresh by background blocking queries, from the first read until the entry is closed.
- *
- * <p>If the response keeps changing and nobody reads it, the entry <em>pauses</em> for as long as it has been unread, so
- * three days cost about a dozen fetches. A reader ends the pause and waits for the current response. It gets the last one
- * only if no server responds.
- *
- * <p>Thread-safe; the lock is not held during callbacks.
+ * A response kept fresh by background blocking queries, from the first read until the entry is closed. Thread-safe;
+ * the lock is not held during callbacks.
  */
 final class RefreshedEntry<Q, R> implements Entry<R> {
 
@@ -42,8 +36,7 @@ final class RefreshedEntry<Q, R> implements Entry<R> {
 
     @GuardedBy("this")
     private long index;
-
-    /** The time of the first failure or pause since the latest response; {@code null} while refreshes succeed. */
+    /** The time of the first failure since the latest response; {@code null} while refreshes succeed. */
     @GuardedBy("this")
     private @Nullable Long firstFailureNanos;
 
@@ -51,16 +44,9 @@ final class RefreshedEntry<Q, R> implements Entry<R> {
     @GuardedBy("this")
     private long bytes;
 
-    /** {@code null} before the first reader, during a pause and after the entry is closed. */
+    /** {@code null} before the first reader and after the entry is closed. */
     @GuardedBy("this")
     private @Nullable Refresh refresh;
-
-    /** Ends the last pause. Readers wait until this is {@code null}, which takes a response or a failure. */
-    @GuardedBy("this")
-    private Timers.@Nullable Timeout pause;
-
-    @GuardedBy("this")
-    private long readNanos;
 
     @GuardedBy("this")
     private boolean closed;
@@ -77,11 +63,8 @@ final class RefreshedEntry<Q, R> implements Entry<R> {
     /** One sequence of background reads. Its results are ignored once another one has replaced it. */
     private final class Refresh implements BlockingQueryLoop.Listener<RpcResponse<R>> {
 
-        private final BlockingQueryLoop<RpcResponse<R>> loop;
-
-        Refresh(long knownIndex) {
-            loop = new BlockingQueryLoop<>(source.follow(knownIndex), Duration.ZERO, this, clock, timers, random);
-        }
+        private final BlockingQueryLoop<RpcResponse<R>> loop =
+                new BlockingQueryLoop<>(source.follow(), Duration.ZERO, this, clock, timers, random);
 
         @Override
         public void responded(RpcResponse<R> response) {
@@ -97,19 +80,21 @@ final class RefreshedEntry<Q, R> implements Entry<R> {
     @Override
     public Reply<Cached<R>> read(QueryOptions options) {
         Waiter<R> waiter = new Waiter<>(options, this::cancelWaiter);
+        Refresh first = null;
         boolean alreadyClosed;
         synchronized (this) {
             alreadyClosed = closed;
-            readNanos = clock.nanoTime();
-            RpcResponse<R> cached = Freshness.isAfter(index, waiter.minIndex) ? latest : null;
-            if (!alreadyClosed && cached != null && pause == null) {
+            RpcResponse<R> cached = latest;
+            if (!alreadyClosed && cached != null && Freshness.isAfter(index, waiter.minIndex)) {
                 return Reply.of(new Cached<>(cached, true, ageSeconds()));
             }
             if (!alreadyClosed) {
                 waiters.add(waiter);
-                if (cached != null) {
-                    waiter.deadline = timers.schedule(Freshness.CATCH_UP_WAIT, this::serveLastResponse);
-                } else if (waiter.minIndex != 0) {
+                if (refresh == null) {
+                    first = new Refresh();
+                    refresh = first;
+                }
+                if (waiter.minIndex != 0) {
                     waiter.deadline = timers.schedule(Freshness.timeout(options), () -> timeOut(waiter));
                 }
             }
@@ -117,46 +102,11 @@ final class RefreshedEntry<Q, R> implements Entry<R> {
         if (alreadyClosed) {
             return source.fetchUncached(options);
         }
-        follow();
+        if (first != null) {
+            first.loop.begin();
+        }
         return LostIndexCheck.during(
                 waiter.reply, timers, () -> isBehind(options.minQueryIndex()), () -> readBehindEntry(options));
-    }
-
-    /** Starts the background reads unless they are running. */
-    private void follow() {
-        Refresh started;
-        synchronized (this) {
-            if (closed || refresh != null) {
-                return;
-            }
-            started = new Refresh(latest == null ? 0 : index);
-            refresh = started;
-        }
-        started.loop.begin();
-    }
-
-    @GuardedBy("this")
-    private void endPause() {
-        if (pause != null) {
-            pause.cancel();
-            pause = null;
-        }
-    }
-
-    /** Gives up waiting for the end of a pause, because no server responds. */
-    private void serveLastResponse() {
-        Cached<R> last;
-        List<Waiter<R>> served;
-        synchronized (this) {
-            if (pause == null || latest == null) {
-                return;
-            }
-            endPause();
-            last = new Cached<>(latest, true, ageSeconds());
-            long known = index;
-            served = removeWaiters(waiter -> Freshness.isAfter(known, waiter.minIndex));
-        }
-        served.forEach(waiter -> waiter.reply.succeed(last));
     }
 
     /** Sends a reader's own query to the servers, once the entry has an index that the response must reach. */
@@ -220,32 +170,24 @@ final class RefreshedEntry<Q, R> implements Entry<R> {
             previousBytes = bytes;
         }
         long size = source.sizeOf(response, previous, previousBytes);
-        long newIndex = source.indexOf(response);
-        List<Waiter<R>> served;
-        boolean pauses;
+        List<Waiter<R>> served = new ArrayList<>();
         synchronized (this) {
             if (!from.equals(refresh)) {
                 return;
             }
-            endPause();
-            long now = clock.nanoTime();
-            readNanos = waiters.isEmpty() ? readNanos : now;
-            Duration unread = Duration.ofNanos(now - readNanos);
-            pauses = newIndex != index && unread.compareTo(source.followedFor(response, size)) > 0;
-            if (pauses) {
-                refresh = null;
-                pause = timers.schedule(unread, this::follow);
-            }
             // The leader has confirmed a lower index, so the readers' indexes are from a lost history.
-            boolean wentBack = Long.compareUnsigned(newIndex, index) < 0;
+            boolean wentBack = Long.compareUnsigned(source.indexOf(response), index) < 0;
             latest = response;
             bytes = size;
-            index = newIndex;
-            firstFailureNanos = pauses ? now : null;
-            served = removeWaiters(waiter -> wentBack || Freshness.isAfter(newIndex, waiter.minIndex));
-        }
-        if (pauses) {
-            from.loop.close();
+            index = source.indexOf(response);
+            firstFailureNanos = null;
+            for (Waiter<R> waiter : waiters) {
+                if (wentBack || Freshness.isAfter(index, waiter.minIndex)) {
+                    waiter.cancelDeadline();
+                    served.add(waiter);
+                }
+            }
+            waiters.removeAll(served);
         }
         served.forEach(waiter -> waiter.reply.succeed(Cached.missed(response)));
         owner.resized(size);
@@ -254,16 +196,12 @@ final class RefreshedEntry<Q, R> implements Entry<R> {
     private void failed(Refresh from, Throwable cause) {
         List<Waiter<R>> waiting;
         boolean discard;
-        if (isCurrent(from) && !Freshness.revokesAccess(cause)) {
-            serveLastResponse();
-        }
         synchronized (this) {
             if (!from.equals(refresh)) {
                 return;
             }
-            endPause();
             discard = latest == null || Freshness.revokesAccess(cause);
-            waiting = removeWaiters(_ -> true);
+            waiting = drainWaiters();
             if (firstFailureNanos == null) {
                 firstFailureNanos = clock.nanoTime();
             }
@@ -280,16 +218,12 @@ final class RefreshedEntry<Q, R> implements Entry<R> {
         waiting.forEach(waiter -> waiter.reply.fail(cause));
     }
 
-    private synchronized boolean isCurrent(Refresh other) {
-        return other.equals(refresh);
-    }
-
     @GuardedBy("this")
-    private List<Waiter<R>> removeWaiters(Predicate<Waiter<R>> filter) {
-        List<Waiter<R>> removed = waiters.stream().filter(filter).toList();
-        removed.forEach(Waiter::cancelDeadline);
-        waiters.removeIf(filter);
-        return removed;
+    private List<Waiter<R>> drainWaiters() {
+        List<Waiter<R>> all = List.copyOf(waiters);
+        all.forEach(Waiter::cancelDeadline);
+        waiters.clear();
+        return all;
     }
 
     @Override
@@ -300,15 +234,17 @@ final class RefreshedEntry<Q, R> implements Entry<R> {
     @Override
     public void invalidate() {
         Refresh outdated;
+        Refresh next = new Refresh();
         synchronized (this) {
             outdated = refresh;
+            if (outdated == null) {
+                return;
+            }
             latest = null;
-            refresh = null;
+            refresh = next;
         }
-        if (outdated != null) {
-            outdated.loop.close();
-            follow();
-        }
+        outdated.loop.close();
+        next.loop.begin();
     }
 
     @Override
@@ -344,8 +280,7 @@ final class RefreshedEntry<Q, R> implements Entry<R> {
             latest = null;
             running = refresh;
             refresh = null;
-            endPause();
-            waiting = removeWaiters(_ -> true);
+            waiting = drainWaiters();
         }
         if (running != null) {
             running.loop.close();

@@ -2,7 +2,6 @@ package dev.praetor.agent.cache;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.ManualClock;
@@ -20,17 +19,13 @@ import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.Encodings;
 import dev.praetor.protocol.HealthMethods;
 import dev.praetor.protocol.Method;
-import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
 import java.time.Duration;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The work that a past read of a service leaves in the agent cache. */
@@ -41,7 +36,6 @@ class UnreadEntryTest {
     private final AgentCache cache = new AgentCache(this::callServer, clock, timers, new Random(1), 10);
     private final List<CheckServiceNode> instances = new ArrayList<>();
     private long index = 1;
-    private @Nullable String outage;
     private int responses;
     private int measuredInstances;
     private PendingReply<Boolean> change = new PendingReply<>();
@@ -50,9 +44,6 @@ class UnreadEntryTest {
     private <Q, R> Reply<RpcResponse<R>> callServer(Method<Q, R> method, Q request, Caller caller) {
         QueryOptions options = ((ServiceSpecificRequest) request).options();
         change = new PendingReply<>();
-        if (outage != null) {
-            return outage.equals("frozen") ? new PendingReply<>() : Reply.failed(new RpcException("no server"));
-        }
         return (options.minQueryIndex() < index ? Reply.of(true) : change).map(_ -> {
             responses++;
             QueryMeta meta = new QueryMetaBuilder()
@@ -127,71 +118,14 @@ class UnreadEntryTest {
         assertThat(measuredInstances).isBetween(4, 10);
     }
 
-    private Cached<IndexedCheckServiceNodes> readWithin(Duration time) {
-        List<Outcome<Cached<IndexedCheckServiceNodes>>> outcomes = new ArrayList<>();
-        read().whenDone(outcomes::add);
-        timers.advance(time);
-        return ((Outcome.Success<Cached<IndexedCheckServiceNodes>>) outcomes.getFirst()).value();
-    }
-
-    private static long indexOf(Cached<IndexedCheckServiceNodes> cached) {
-        return cached.response().value().meta().index();
-    }
-
+    /** An outage can begin at any time, and the next reader then gets whatever the entry holds. */
     @ParameterizedTest
-    @CsvSource({"3, 1200", "300, 60", "3000, 60"})
-    void anUnreadEntryStopsFollowing(int size, int seconds) {
+    @ValueSource(ints = {3, 300})
+    void anUnreadEntryFollowsEveryChange(int size) {
         readServiceOf(size);
 
-        changeFor(3600);
+        changeFor(1500);
 
-        assertThat(responses).isBetween(seconds, seconds + 8);
-    }
-
-    @Test
-    void anEntryThatIsReadKeepsFollowing() {
-        readServiceOf(300);
-        for (int reads = 0; reads < 10; reads++) {
-            changeFor(50);
-            assertThat(readWithin(Duration.ZERO).hit()).isTrue();
-        }
-        assertThat(responses).isEqualTo(500);
-    }
-
-    @Test
-    void aReaderOfAPausedEntryGetsTheCurrentResponse() {
-        readServiceOf(300);
-        changeFor(100);
-
-        Cached<IndexedCheckServiceNodes> cached = readWithin(Duration.ZERO);
-
-        assertThat(indexOf(cached)).isEqualTo(index);
-        assertThat(cached.ageSeconds()).isZero();
-        changeFor(1);
-        assertThat(indexOf(readWithin(Duration.ZERO))).isEqualTo(index);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"killed, 0", "frozen, 3"})
-    void aPausedEntryIsServedWithItsAgeInAnOutage(String kind, int wait) {
-        readServiceOf(300);
-        changeFor(100);
-        outage = kind;
-
-        Cached<IndexedCheckServiceNodes> first = readWithin(Duration.ofSeconds(wait));
-
-        assertThat(indexOf(first)).isEqualTo(63);
-        assertThat(first.ageSeconds()).isEqualTo(39 + wait);
-        assertThat(readWithin(Duration.ZERO)).isEqualTo(first);
-    }
-
-    @Test
-    void aPausedEntryCatchesUpWithoutAReader() {
-        readServiceOf(300);
-        changeFor(100);
-        timers.advance(Duration.ofMinutes(5));
-        outage = "killed";
-
-        assertThat(indexOf(readWithin(Duration.ZERO))).isEqualTo(index);
+        assertThat(responses).isEqualTo(1500);
     }
 }
