@@ -45,9 +45,6 @@ final class IndexedCopy {
 
     private static final int ENTRY_BYTES = 320;
 
-    /** A result with a witness is read again after one change for this many of its instances. */
-    private static final int INSTANCES_PER_CHANGE = 16;
-
     private static final long UNTIL_READ = Long.MAX_VALUE;
 
     /**
@@ -256,11 +253,15 @@ final class IndexedCopy {
     boolean confirm(KnownInstances state, long events, long maxBytes) {
         if (streamed != null
                 || state.index() <= Math.max(currentThrough, viewIndex())
-                || fewestInstances() <= INSTANCES_PER_CHANGE) {
+                || fewestInstances() <= Witness.INSTANCES_PER_CHANGE) {
             return false;
         }
         if (witness == null) {
-            witness = new Witness(state, instances());
+            witness = new Witness(
+                    state,
+                    results.values().stream()
+                            .map(result -> instancesOf(result.value()))
+                            .toList());
         } else {
             witness.advance(state, events);
         }
@@ -437,8 +438,7 @@ final class IndexedCopy {
 
     /** Returns the lookups that have no current result, and the budget for a refresh. */
     List<DnsRead<?, ?>> missing(SeenIndexes seen, long now) {
-        boolean outdated =
-                isOutdated(seen) || (witness != null && witness.changes() * INSTANCES_PER_CHANGE >= fewestInstances());
+        boolean outdated = isOutdated(seen) || (witness != null && witness.needsRefresh());
         return lookups.entrySet().stream()
                 .filter(entry -> outdated || (streamed == null && !results.containsKey(entry.getKey())))
                 .filter(entry -> entry.getValue().budget().allowsRefresh(now))

@@ -25,6 +25,7 @@ import dev.praetor.model.catalog.IndexedNodeServices;
 import dev.praetor.model.catalog.InstanceSet;
 import dev.praetor.model.catalog.NodeBuilder;
 import dev.praetor.model.catalog.NodeServiceBuilder;
+import dev.praetor.model.catalog.ServicePort;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.follow.FollowRequest;
 import dev.praetor.model.follow.FollowRequestBuilder;
@@ -414,6 +415,10 @@ final class DnsFallbackTest {
     }
 
     private void lookUpQueryOf(int size) {
+        lookUpQueryOf(instances(size));
+    }
+
+    private void lookUpQueryOf(List<CheckServiceNode> instances) {
         copies.close();
         start(100_000_000);
         responses.put(
@@ -421,7 +426,7 @@ final class DnsFallbackTest {
                 new PreparedQueryExecuteResponseBuilder()
                         .service("web")
                         .datacenter("dc1")
-                        .nodes(instances(size))
+                        .nodes(List.copyOf(instances))
                         .meta(META)
                         .build());
         resolveQuery(0);
@@ -549,6 +554,37 @@ final class DnsFallbackTest {
         stream(instances(100).stream().map(DnsFallbackTest::failed).toList(), List.of());
 
         assertThat(resolveIds("query", 2300)).contains("has changed since");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"50, web49]", "49, has changed since", "1, has changed since"})
+    void aCopyIsNotServedIfAViewConfirmsLessThanHalfOfIt(int visible, String expected) {
+        lookUpQueryOf(100);
+        setAll(Health.KILLED);
+        stream(instances(visible), List.of());
+
+        assertThat(resolveIds("query", 2300)).contains(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"port, true", "port, false", "ipv6, true", "ipv6, false"})
+    void aCopyNeverOmitsTheOnlyInstanceOfItsKind(String kind, boolean refreshed) {
+        List<CheckServiceNode> instances = new ArrayList<>(instances(100));
+        CheckServiceNode last = instances.removeLast();
+        NodeServiceBuilder service = kind.equals("port")
+                ? NodeServiceBuilder.from(last.service()).ports(List.of(new ServicePort("admin", 9000, true)))
+                : NodeServiceBuilder.from(last.service()).address("fd00::1");
+        instances.add(new CheckServiceNode(last.node(), service.build(), last.checks()));
+        lookUpQueryOf(instances);
+        if (!refreshed) {
+            setAll(Health.KILLED);
+        }
+
+        instances.set(99, new CheckServiceNode(last.node(), service.build(), List.of()));
+        stream(instances, List.of(instances.getLast()));
+        setAll(Health.KILLED);
+
+        assertThat(resolveIds("query", 2300)).contains(refreshed ? "web99]" : "has changed since");
     }
 
     @Test
