@@ -122,8 +122,12 @@ describe('compare', () => {
         expect(isApplied([written('same', 9)], existing)).toBe(false);
     });
 
-    it('removes a moved key even if the target already matches', () => {
-        expect(compare([{ key: 'same', value: 'QQ==', flags: 0, from }], existing).equal).toEqual([{ remove: from }]);
+    it('removes a moved key if the target matches, as long as it still does', () => {
+        const [step] = stepsFor(compare([{ key: 'same', value: 'QQ==', flags: 0, from }], existing).equal);
+        expect(JSON.parse(step?.body ?? '')).toEqual([
+            { KV: { Verb: 'check-index', Key: 'same', Index: 9 } },
+            { KV: { Verb: 'delete-cas', Key: 'old', Index: 4 } },
+        ]);
         expect(compare([{ key: 'new', value: '', flags: 0, from }], existing).added[0]?.remove).toBe(from);
     });
 });
@@ -144,6 +148,16 @@ describe('a failed transaction', () => {
         ];
         expect(transactionErrorText(JSON.stringify({ Results: null, Errors }))).toBe(
             '"a" was changed by someone else.\n"b" was changed by someone else.\nPermission denied: no',
+        );
+    });
+
+    it('names the targets that no longer match', () => {
+        const Errors = [
+            { What: 'failed index check for key "a", current modify index 7 != 5' },
+            { What: 'failed to check index, key "b" doesn\'t exist' },
+        ];
+        expect(transactionErrorText(JSON.stringify({ Errors }))).toBe(
+            '"a" was changed by someone else.\n"b" was deleted by someone else.',
         );
     });
 

@@ -44,6 +44,8 @@ export interface Change {
         readonly ttlOf?: string;
     };
     readonly remove?: Removal;
+    /** A move's destination that already has the value. If it has changed since, the source may be the only copy. */
+    readonly keep?: { readonly key: string; readonly index: number };
 }
 
 export interface Difference {
@@ -96,7 +98,7 @@ export function compare(
         if (before === undefined) {
             added.push(change);
         } else if (holds(before, { value, flags }) && hasSameTtl) {
-            equal.push({ ...remove });
+            equal.push(remove ? { keep: { key, index }, ...remove } : {});
         } else {
             differing.push({ change, before, hadTtl: deadlines.has(key) });
         }
@@ -148,8 +150,11 @@ export function stepsFor(changes: readonly Change[]): readonly Step[] {
     return steps;
 }
 
-function operationsOf({ write, remove }: Change): readonly string[] {
+function operationsOf({ write, keep, remove }: Change): readonly string[] {
     const operations: string[] = [];
+    if (keep) {
+        operations.push(`{"KV":{"Verb":"check-index","Key":${JSON.stringify(keep.key)},"Index":${keep.index}}}`);
+    }
     if (write) {
         const { key, value, flags, index } = write;
         // Flags can have more digits than a JavaScript number holds.
@@ -195,7 +200,10 @@ const LISTED_ERRORS = 3;
 /** Returns the per-key errors of a failed transaction, or the body unchanged if it has another format. */
 export function transactionErrorText(body: string): string {
     const texts = operationErrors(body).map((error) =>
-        error.replace(/^failed to (?:set|delete) key (".*"), index is stale$/s, '$1 was changed by someone else.'),
+        error
+            .replace(/^failed to (?:set|delete) key (".*"), index is stale$/s, '$1 was changed by someone else.')
+            .replace(/^failed index check for key (".*"), current modify .*$/s, '$1 was changed by someone else.')
+            .replace(/^failed to check index, key (".*") doesn't exist$/s, '$1 was deleted by someone else.'),
     );
     const distinct = [...new Set(texts)];
     const rest = distinct.length > LISTED_ERRORS ? [`and ${distinct.length - LISTED_ERRORS} more`] : [];

@@ -42,6 +42,19 @@ test('moved and duplicated keys keep their deadline, even after a renewal', asyn
     expect(await namesIn(agent, 'a/')).toEqual([]);
 });
 
+test('a move keeps its source if the matching destination disappears', async ({ page, agent, watch }) => {
+    watch.expect(/status of 409/);
+    await agent.put('/v1/kv/a/size', 'x');
+    await agent.put('/v1/kv/b/size', 'x');
+    await page.goto(`${agent.url}/ui/dc1/kv/a/`);
+    await transfer(page, 'Folder', 'Rename', 'b/');
+    await expect(page.getByRole('dialog')).toContainText('1 unchanged');
+    await agent.send('DELETE', '/v1/kv/b/size');
+    await page.getByRole('button', { name: 'Move 1 key' }).click();
+    await expect(page.getByRole('dialog')).toContainText('"b/size" was deleted by someone else.');
+    expect(await rawValue(agent, 'a/size')).toBe('x');
+});
+
 test('names and flags are validated, and a new folder is empty', async ({ page, agent, watch }) => {
     watch.expect(GONE);
     watch.expect(/status of 413/);

@@ -94,6 +94,12 @@ class RequestMemoryTest {
             String key = "{\"KV\":{\"Verb\":\"set\",\"Key\":\"k\",\"Value\":\"" + "A".repeat(4_000) + "\"}}";
             assertThat(sendTransaction(address, key, 128)).contains("reached the servers");
             assertThat(sendTransaction(address, key, 129)).contains("too many operations");
+            assertThat(sendTransaction(address, "?batch", key, 129)).contains("too many operations");
+            for (String verb : new String[] {"cas", "delete-cas", "check-index"}) {
+                String conditional = "{\"KV\":{\"Verb\":\"" + verb + "\",\"Key\":\"k\"}}";
+                assertThat(sendTransaction(address, conditional, 129)).contains("too many operations");
+                assertThat(sendTransaction(address, "?batch", conditional, 129)).contains("reached the servers");
+            }
 
             String tags = "\"t\",".repeat(200) + "\"t\"";
             String service = "{\"Service\":{\"Verb\":\"set\",\"Service\":{\"Tags\":[" + tags + "]}}}";
@@ -105,8 +111,13 @@ class RequestMemoryTest {
     }
 
     private static String sendTransaction(InetSocketAddress address, String operation, int operations) {
+        return sendTransaction(address, "", operation, operations);
+    }
+
+    private static String sendTransaction(InetSocketAddress address, String query, String operation, int operations) {
         String body = "[" + (operation + ",").repeat(operations - 1) + operation + "]";
-        String head = "PUT /v1/txn HTTP/1.1\r\nHost: x\r\nConnection: close\r\nContent-Length: " + body.length();
+        String head =
+                "PUT /v1/txn" + query + " HTTP/1.1\r\nHost: x\r\nConnection: close\r\nContent-Length: " + body.length();
         try (RawClient client = new RawClient(address)) {
             return client.send(head + "\r\n\r\n" + body).readAll();
         }

@@ -34,6 +34,7 @@ import dev.praetor.model.wire.JsonException;
 import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.protocol.TxnMethods;
 import java.util.List;
+import java.util.Set;
 
 /**
  * {@code PUT /v1/txn}: applies operations atomically (http-api.md row 93). Consistency parameters apply only to
@@ -41,6 +42,7 @@ import java.util.List;
  */
 public final class TransactionEndpoint implements Handler {
     private static final int MAX_OPERATIONS = 128;
+    private static final Set<String> BATCH_VERBS = Set.of("cas", "delete-cas", "check-index");
 
     private final Api api;
     private final CommonParameters common;
@@ -86,8 +88,7 @@ public final class TransactionEndpoint implements Handler {
 
     /** Whether an operation touches one key and returns no stored value, so that the body's size bounds its cost. */
     private static boolean isKeyCas(TxnOp operation) {
-        return operation.kv() != null
-                && (operation.kv().verb().equals("cas") || operation.kv().verb().equals("delete-cas"));
+        return operation.kv() != null && BATCH_VERBS.contains(operation.kv().verb());
     }
 
     private static boolean hasCatalogObject(TxnOp operation) {
