@@ -89,8 +89,8 @@ test('many visible windows leave the browser enough connections', async ({ conte
 test('a failed request for a part of a page is reported and repeated', async ({ page, agent, watch }) => {
     watch.expect(/status of 500|ERR_CONNECTION_RESET/);
     const note = page.getByText('This page is incomplete');
-    for (const endpoint of ['config-reports', 'backup', 'history']) {
-        await page.route(`**/v1/praetor/${endpoint}?*`, (route) => route.fulfill({ status: 500, body: endpoint }));
+    for (const endpoint of ['praetor/config-reports?*', 'praetor/backup?*', 'peerings', 'praetor/history?*']) {
+        await page.route(`**/v1/${endpoint}`, (route) => route.fulfill({ status: 500, body: endpoint }));
         await page.goto(`${agent.url}/ui/dc1/overview`);
         await expect(note).toContainText(endpoint);
         await page.unrouteAll();

@@ -1,7 +1,9 @@
 import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { withQuery } from '../../api/client';
+import { NOTHING } from '../../api/LiveRead';
 import { useLive } from '../../api/live';
+import { useOptional } from '../../api/optional';
 import type { Peering } from '../../api/peering';
 import { useRejections } from '../../api/reports';
 import { useOutage } from '../../api/useOutage';
@@ -42,7 +44,9 @@ function Content(): JSX.Element {
     const readsOperator = access.value?.readsOperator;
     const autopilot = useLive<Autopilot>(readsOperator ? withQuery('/v1/operator/autopilot/state', { dc }) : undefined);
     const listsPeers = dc === settings.datacenter && access.value?.readsPeerings;
-    const peers = usePolled<readonly Peering[]>(listsPeers ? '/v1/peerings' : undefined, 5).value ?? [];
+    const peerings = usePolled<readonly Peering[]>(listsPeers ? '/v1/peerings' : undefined, 5);
+    // Servers report disabled peering with the status of a failure.
+    const peers = useOptional(peerings.error?.message.includes('peering must be enabled') ? NOTHING : peerings) ?? [];
     const rejections = useRejections(dc);
     const issues = useMemo(() => rows && checks && issuesOf(checks, rows), [rows, checks]);
     const error = readError ?? access.error;
