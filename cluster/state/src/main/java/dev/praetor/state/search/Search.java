@@ -18,6 +18,7 @@ public final class Search {
 
     private final StateSnapshot state;
     private final SearchQuery query;
+    private final SearchTerms terms;
     private final Authorizer authorizer;
     private final Access keyAccess;
     private final TopMatches best;
@@ -50,6 +51,7 @@ public final class Search {
     private Search(StateSnapshot state, SearchQuery query, Authorizer authorizer, Access keyAccess, Bounds bounds) {
         this.state = state;
         this.query = query;
+        this.terms = new SearchTerms(query.text());
         this.authorizer = authorizer;
         this.keyAccess = keyAccess;
         this.bounds = bounds;
@@ -104,7 +106,6 @@ public final class Search {
     }
 
     private @Nullable ScanPosition scan(SearchCategory kind) {
-        SearchTerms terms = new SearchTerms(query.text());
         return switch (kind) {
             case SERVICE -> scan(kind, new ServiceRows(state, terms, authorizer));
             case NODE -> scan(kind, new NodeRows(state, terms, authorizer));

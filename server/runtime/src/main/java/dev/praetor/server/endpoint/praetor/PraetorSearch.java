@@ -37,18 +37,22 @@ public final class PraetorSearch implements ServiceMethod<SearchRequest, Indexed
     public Reply<RpcResponse<IndexedSearchResult>> call(SearchRequest request, Permissions permissions) {
         List<String> in = request.in() == null ? List.of() : request.in();
         SearchQuery query;
-        Search.Bounds bounds;
         try {
             query = SearchQuery.of(request.text(), in, request.limit(), request.after());
-            bounds = WORK_LIMIT.dividedAmongTerms(query);
         } catch (IllegalArgumentException e) {
             return Reply.failed(new RpcException(String.valueOf(e.getMessage())));
         }
-        return watches.once(state -> search(state, query, bounds, permissions), request.options());
+        return watches.once(state -> search(state, query, permissions), request.options());
     }
 
-    private RpcResponse<IndexedSearchResult> search(
-            StateSnapshot state, SearchQuery request, Search.Bounds bounds, Permissions permissions) {
+    private RpcResponse<IndexedSearchResult> search(StateSnapshot state, SearchQuery request, Permissions permissions) {
+        Search.Bounds bounds;
+        try {
+            // This compiles the regular expressions, which can take too long for an event loop.
+            bounds = WORK_LIMIT.dividedAmongTerms(request);
+        } catch (IllegalArgumentException tooLarge) {
+            throw new RpcException(String.valueOf(tooLarge.getMessage()));
+        }
         Search.Result result = Search.run(state, request, permissions.authorizer(), keyAccess, bounds);
         return Responses.unshared(new IndexedSearchResult(
                 result.response(),
