@@ -136,6 +136,8 @@ final class MistakesTest {
         maint -enable -service=                         | -service must not be empty
         operator autopilot set-config -cleanup-dead-servers false | Unexpected argument "false"
         acl token create -policy-name=a b -expires-ttl=1h | Unexpected argument "b"
+        acl token create -policy-name=a -expires-ttl=0s | -expires-ttl must be positive
+        acl token create -policy-name=a -expires-ttl=-1h | -expires-ttl must be positive
         config delete -kind=a -name=b c -cas            | Unexpected argument "c"
         peering delete -name=a b                        | Unexpected argument "b"
         exec -node= reboot                              | -node is empty

@@ -40,6 +40,9 @@ public final class TokenCreateCommand extends AclCommand {
                     + " -role-id, -service-identity, -node-identity, -templated-policy, or -templated-policy-file at"
                     + " least once");
         }
+        if (ttl.isGiven() && !ttl.get().isPositive()) {
+            throw new AclFailure("-expires-ttl must be positive. Omit it to create a token that never expires");
+        }
     }
 
     @Override
