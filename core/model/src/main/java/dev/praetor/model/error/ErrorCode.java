@@ -64,7 +64,7 @@ public enum ErrorCode {
     ALREADY_BOOTSTRAPPED("ACL bootstrap no longer allowed*"),
     TOKEN_WITHOUT_PRIVILEGES("Token has no privileges"),
 
-    INVALID_REQUEST(JoinErrors.INVALID + "*", "Invalid OIDC login request: *"),
+    INVALID_REQUEST(JoinErrors.INVALID + "*", "Invalid OIDC login request: *", "Regular expression \"*"),
     CONFLICT(JoinErrors.CONFLICT + "*", RecoveryPlan.CONFLICT + "*", MigrationStatus.CONFLICT + "*"),
     /** A deregistration names a check that does not exist, and its token lacks {@code node:write}. */
     CHECK_ALREADY_REMOVED("Unknown check ID '*"),

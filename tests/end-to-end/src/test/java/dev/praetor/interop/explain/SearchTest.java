@@ -55,6 +55,9 @@ final class SearchTest {
                 assertThat(agent.get("/v1/praetor/search" + AS_ROOT + "&q=colour&in=colours")
                                 .statusCode())
                         .isEqualTo(400);
+                HttpResponse<String> tooLarge = agent.get("/v1/praetor/search" + AS_ROOT + "&q=/a%7B500%7D/");
+                assertThat(tooLarge.statusCode()).isEqualTo(400);
+                assertThat(tooLarge.body()).startsWith("Regular expression \"a{500}\" is too large");
                 assertPaginates(agent);
             }
         }

@@ -2,6 +2,7 @@ package dev.praetor.server.endpoint.praetor;
 
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.acl.rule.Access;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.search.IndexedSearchResult;
 import dev.praetor.model.search.SearchRequest;
 import dev.praetor.protocol.RpcException;
@@ -51,7 +52,7 @@ public final class PraetorSearch implements ServiceMethod<SearchRequest, Indexed
             // This compiles the regular expressions, which can take too long for an event loop.
             bounds = WORK_LIMIT.dividedAmongTerms(request);
         } catch (IllegalArgumentException tooLarge) {
-            throw new RpcException(String.valueOf(tooLarge.getMessage()));
+            throw new RpcException(ErrorCode.INVALID_REQUEST, String.valueOf(tooLarge.getMessage()));
         }
         Search.Result result = Search.run(state, request, permissions.authorizer(), keyAccess, bounds);
         return Responses.unshared(new IndexedSearchResult(

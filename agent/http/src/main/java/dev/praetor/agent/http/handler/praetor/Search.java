@@ -7,6 +7,8 @@ import dev.praetor.agent.http.QueryMetaHeaders;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.model.error.ErrorCode;
+import dev.praetor.model.error.ErrorMessages;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.search.IndexedSearchResult;
 import dev.praetor.model.search.SearchRequest;
@@ -31,8 +33,17 @@ record Search(PraetorCalls calls) implements Handler {
         String after = parameters.text("after");
         check(text, in, limit, after);
         SearchRequest query = new SearchRequest(calls.common().datacenter(request), text, in, limit, after, options);
-        return QueryMetaHeaders.onFailure(
-                calls.call(PraetorMethods.SEARCH, query, request).map(Search::toResponse));
+        return QueryMetaHeaders.onFailure(calls.call(PraetorMethods.SEARCH, query, request)
+                .map(Search::toResponse)
+                .otherwise(Search::toBadRequest));
+    }
+
+    /** Only the servers compile regular expressions, because that is too slow for an event loop. */
+    private static Reply<Response> toBadRequest(Throwable cause) {
+        return Reply.failed(
+                ErrorCode.of(cause) == ErrorCode.INVALID_REQUEST
+                        ? new HttpError(400, ErrorMessages.original(cause))
+                        : cause);
     }
 
     private static List<String> kinds(String in) {
