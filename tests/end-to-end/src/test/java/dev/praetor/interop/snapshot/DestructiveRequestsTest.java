@@ -123,6 +123,25 @@ final class DestructiveRequestsTest {
         assertThat(agent.get("/v1/kv/vault/?keys").body()).isEqualTo("[\"vault/data\",\"vault/keyring\"]");
     }
 
+    @Test
+    void savesASnapshotBeforeDeletingMoreKeysThanHistoryHolds(@TempDir Path own) throws IOException {
+        String value = "x".repeat(100_000);
+        List<String> flags = List.of(
+                "-server",
+                "-bootstrap-expect=1",
+                "-data-dir=" + own.resolve("data"),
+                "-hcl=history { max_bytes = 65536 }");
+        try (TestAgent small = TestAgent.start(own, flags).awaitLeader()) {
+            small.put("/v1/kv/large", value);
+            assertThat(small.delete("/v1/kv/?recurse").body()).isEqualTo("true");
+
+            Path saved = files(own.resolve("data/recovery/deleted-keys")).getFirst();
+            assertThat(Snapshots.restore(small.url(), Files.readAllBytes(saved)).status())
+                    .isEqualTo(200);
+            assertThat(small.get("/v1/kv/large?raw").body()).isEqualTo(value);
+        }
+    }
+
     private static List<Path> files(Path parent) throws IOException {
         try (Stream<Path> files = Files.list(parent)) {
             return files.toList();

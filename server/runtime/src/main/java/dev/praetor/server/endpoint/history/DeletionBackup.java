@@ -10,6 +10,7 @@ import dev.praetor.server.module.ServerContext;
 import dev.praetor.server.snapshot.StateArchive;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.kv.KeyReads;
+import dev.praetor.state.kv.KeyTables;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -61,7 +62,8 @@ public final class DeletionBackup {
     private boolean saveIfNeeded(ServerContext context, Path directory) {
         StateSnapshot state = context.consensus().snapshot();
         List<Bytes> unrecorded = hasHistory ? journal.view().excludedAfter(state.index()) : List.of(Bytes.EMPTY);
-        if (unrecorded.stream().noneMatch(prefix -> KeyReads.exists(state, prefix))) {
+        if (fitsInHistory(state, context.settings().history().maxBytes())
+                && unrecorded.stream().noneMatch(prefix -> KeyReads.exists(state, prefix))) {
             return false;
         }
         LocalDestination destination = new LocalDestination(directory);
@@ -86,5 +88,13 @@ public final class DeletionBackup {
                 .addKeyValue("path", directory.resolve(name))
                 .log("saved a snapshot before deleting all keys, because history cannot restore some of them");
         return true;
+    }
+
+    /**
+     * The journal drops all records of a write that exceeds its limit. The heap size only approximates the size of those
+     * records, and they must outlast the next writes, so this leaves a margin.
+     */
+    private static boolean fitsInHistory(StateSnapshot state, long maxBytes) {
+        return state.table(KeyTables.KEYS).heapBytes() <= maxBytes / 2;
     }
 }
