@@ -82,7 +82,9 @@ final class PastValues {
             return record;
         }
         boolean beforeEnded = record.index() < horizon || changesBelowHorizon(record, start);
-        boolean afterEnded = record.after() != null && changesBelowHorizon(record, record.index());
+        // A restore replaces objects without records of their own.
+        boolean afterEnded = record.after() != null
+                && (record.index() < view.state().floor() || changesBelowHorizon(record, record.index()));
         return record.withVersions(
                 beforeEnded ? HistoryObjects.outline(record.kind(), record.before()) : record.before(),
                 afterEnded ? HistoryObjects.outline(record.kind(), record.after()) : record.after());

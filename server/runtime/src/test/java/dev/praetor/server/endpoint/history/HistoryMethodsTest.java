@@ -42,6 +42,7 @@ import dev.praetor.server.TestCluster;
 import dev.praetor.server.TestRestores;
 import dev.praetor.server.TestServer;
 import dev.praetor.server.journal.Position;
+import dev.praetor.state.StateSnapshot;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -526,6 +527,26 @@ class HistoryMethodsTest {
                 .isEqualTo(restored);
         assertThat(status(rollBack(ROOT, "", before, ""))).isEqualTo(410);
         assertThat(rollBack(ROOT, "", restored, "").value().changed()).isEqualTo(1);
+    }
+
+    @Test
+    void aValueThatARestoreRemovedIsHiddenFromReaders() {
+        StateSnapshot saved = leader.node.consensus().snapshot();
+        long written = put("k", "secret");
+        TestRestores.restore(saved, leader);
+        String reader = token("key_prefix '' { policy = 'list' }").secretId();
+        put("k", "current");
+
+        String diff = ", 'Diff': true, 'Since': '" + saved.index() + "', 'Until': '" + written + "'";
+        assertThat(records(leader, ROOT, "'Kinds': ['key']" + diff))
+                .extracting(record -> record.after() != null)
+                .containsExactly(true);
+        assertThat(records(leader, reader, "'Kinds': ['key']" + diff))
+                .extracting(record -> record.after() != null)
+                .containsExactly(false);
+        assertThat(records(leader, reader, "'Kinds': ['key']"))
+                .extracting(record -> record.after() != null)
+                .containsExactly(true, false);
     }
 
     @Test
