@@ -146,7 +146,8 @@ public final class CheckSchedule {
         long drawn =
                 random.nextLong(command ? Math.min(schedule.interval, MAX_FIRST_COMMAND_DELAY) : schedule.interval);
         long first = drawn;
-        if (!command && assessment.startsWarmUp()) {
+        // Without early probes, a check that is postponed at every registration might never run.
+        if (!command && assessment.startsWarmUp() && (limit != null || !earlier.isRepeat())) {
             // The first success should be an early one, and the second should not follow at once.
             first = (schedule.interval + drawn) / 2;
         } else if (!command && drawn > HOLD && drawn < HOLD + ListenerHistory.RELISTEN) {
@@ -195,7 +196,7 @@ public final class CheckSchedule {
     }
 
     public Handover handover() {
-        return new Handover(assessment.successes(), port.keepsListening(), times, isOverdue());
+        return new Handover(assessment.successes(), port.keepsListening(), times, isOverdue(), true);
     }
 
     /** Returns whether {@link #onListener} can have an effect. */

@@ -365,6 +365,25 @@ class CheckScheduleTest {
     }
 
     @Test
+    void registeringOftenDoesNotStallAWarmUpWithoutEarlyProbes() {
+        String fields = TCP + "\"Interval\":\"10s\",\"SuccessBeforePassing\":3";
+        Probe probe = Definitions.of(fields).probe();
+        Handover earlier = Handover.NONE;
+        boolean listed = false;
+        for (int round = 0; round < 200 && !listed; round++) {
+            events.clear();
+            Instance instance =
+                    new Instance(CheckSchedule.onAgent(probe, CRITICAL, null, earlier, null, random, nanos()));
+            instance.set(true, true);
+            advance(4000);
+            earlier = instance.schedule.handover();
+            listed = instance.isListed();
+        }
+
+        assertThat(listed).isTrue();
+    }
+
+    @Test
     void registeringAgainDoesNotHideACrash() {
         Probe probe = Definitions.of(RARE).probe();
         Handover earlier = startPassing(RARE).schedule.handover();
