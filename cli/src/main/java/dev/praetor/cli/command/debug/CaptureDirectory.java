@@ -71,8 +71,12 @@ final class CaptureDirectory {
             tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
             tar.setBigNumberMode(TarArchiveOutputStream.BIGNUMBER_STAR);
             for (Path file : files.sorted().toList()) {
-                tar.putArchiveEntry(new TarArchiveEntry(
-                        file, top.getFileName().resolve(top.relativize(file)).toString()));
+                TarArchiveEntry entry = new TarArchiveEntry(
+                        file, top.getFileName().resolve(top.relativize(file)).toString());
+                // The archive is meant for other people, who need not learn the user's account.
+                entry.setIds(0, 0);
+                entry.setNames("root", "root");
+                tar.putArchiveEntry(entry);
                 if (!Files.isDirectory(file)) {
                     Files.copy(file, tar);
                 }
