@@ -6,7 +6,6 @@ import dev.praetor.model.wire.JsonWriter;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.file.attribute.FileTime;
 import java.security.DigestOutputStream;
 import java.time.Instant;
 import java.util.Arrays;
@@ -77,7 +76,7 @@ public final class ArchiveWriter {
         TarArchiveEntry entry = new TarArchiveEntry(name);
         entry.setMode(0600);
         entry.setSize(size);
-        entry.setModTime(FileTime.from(time));
+        entry.setModTime(time.toEpochMilli());
         tar.putArchiveEntry(entry);
         content.write(tar);
         tar.closeArchiveEntry();
