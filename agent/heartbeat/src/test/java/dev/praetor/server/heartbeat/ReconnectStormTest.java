@@ -62,18 +62,20 @@ class ReconnectStormTest {
         List<Outcome<HeartbeatResponse>> responses = new ArrayList<>();
         int batch = HeartbeatReceiver.MIN_SENT_AWAY_PER_TICK;
         for (int number = 0; number < 3 * batch; number++) {
-            receiver.receive(new HeartbeatRequest(
-                            "dc1",
-                            Fleet.details("agent-" + number, number),
-                            false,
-                            0,
-                            new EventCursor(epoch, 0),
-                            Duration.ZERO,
-                            "",
-                            0,
-                            "",
-                            new WriteRequest("")))
-                    .whenDone(responses::add);
+            HeartbeatRequest request = new HeartbeatRequest(
+                    "dc1",
+                    Fleet.details("agent-" + number, number),
+                    false,
+                    0,
+                    new EventCursor(epoch, 0),
+                    Duration.ZERO,
+                    "secret",
+                    0,
+                    "",
+                    new WriteRequest(""));
+            // The first heartbeat of a process does not wait.
+            receiver.receive(request).whenDone(_ -> {});
+            receiver.receive(request).whenDone(responses::add);
         }
 
         receiver.update(conditions(true));

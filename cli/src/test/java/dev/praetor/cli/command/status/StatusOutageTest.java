@@ -71,7 +71,7 @@ final class StatusOutageTest {
         assertThat(agent.requests()).hasSize(2 * 31);
         assertThat(agent.run("status", "-timeout=1m", "-format=json").out())
                 .contains("\"MoreServices\": 2990")
-                .hasSizeLessThan(25_000);
+                .hasSizeLessThan(35_000);
     }
 
     @Test

@@ -33,8 +33,8 @@ class HeartbeatPermissionsTest {
         TestServer.Call<HeartbeatResponse> call = acls.start(
                 HeartbeatMethods.HEARTBEAT,
                 acls.secret(rules),
-                "'Datacenter': 'dc1', 'ProcessSecret': 'secret', 'Agent': {'Name': '" + name + "', 'ID': '" + id
-                        + "', 'Address': '10.0.0.2'}");
+                "'Datacenter': 'dc1', 'ProcessSecret': 'secret', 'AdmittedIndex': 1, 'Agent': {'Name': '" + name
+                        + "', 'ID': '" + id + "', 'Address': '10.0.0.2'}");
         acls.server.advance(Duration.ofSeconds(2));
         return call;
     }

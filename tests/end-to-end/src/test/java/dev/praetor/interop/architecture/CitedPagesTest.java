@@ -133,7 +133,7 @@ final class CitedPagesTest {
         if (path.contains("docs/")) {
             return path.substring(path.indexOf("docs/")).equals(page);
         }
-        boolean needsPath = page.startsWith("docs/") && !page.equals("docs/ARCHITECTURE.md");
+        boolean needsPath = ProjectFiles.isManual(page) && !page.equals("docs/ARCHITECTURE.md");
         boolean isForTests = page.contains("/src/test/") && !file.contains("/src/test/");
         // A name is capitalized at the start of a sentence.
         return !needsPath && !isForTests && lowerCaseName(path).equals(lowerCaseName(page));

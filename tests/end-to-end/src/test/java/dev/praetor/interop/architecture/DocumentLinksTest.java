@@ -26,9 +26,6 @@ final class DocumentLinksTest {
     private static final List<String> INDEXES = List.of(INDEX, "docs/topics.md", "docs/internals/README.md");
     private static final Pattern EXTERNAL = Pattern.compile("[a-z][a-z+.-]*:.*");
 
-    /** Marks a page that only keeps a released citation working. */
-    private static final String MOVED = "\n\nThis page has moved to ";
-
     private static final String SAMPLE_PAGE = """
         # Keys
         ## Limits
@@ -202,8 +199,7 @@ final class DocumentLinksTest {
                 .flatMap(index -> listedPages(project, index).stream())
                 .collect(toSet());
         return project.markdown().stream()
-                .filter(file -> file.startsWith("docs/") && !indexes.contains(file) && !listed.contains(file))
-                .filter(file -> !project.read(file).contains(MOVED))
+                .filter(file -> ProjectFiles.isManual(file) && !indexes.contains(file) && !listed.contains(file))
                 .toList();
     }
 

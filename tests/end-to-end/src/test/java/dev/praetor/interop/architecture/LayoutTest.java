@@ -23,7 +23,7 @@ final class LayoutTest {
     void dependenciesBetweenDirectoriesPointDown() throws IOException {
         Map<String, String> moduleByArtifact = new HashMap<>();
         for (String module : modules()) {
-            matches("</parent>.*?<artifactId>(praetor-.+?)<", pom(module))
+            matches("</parent>\\s*<artifactId>(praetor-.+?)<", pom(module))
                     .forEach(artifact -> moduleByArtifact.put(artifact, module));
         }
         assertThat(moduleByArtifact).containsEntry("praetor-base", "core/base");

@@ -90,4 +90,9 @@ final class ProjectFiles {
             throw new UncheckedIOException(e);
         }
     }
+
+    /** The specification of Consul is below {@code docs} too, but has its own index, and is cited by section number. */
+    static boolean isManual(String file) {
+        return file.startsWith("docs/") && !file.startsWith("docs/internals/consul/");
+    }
 }
