@@ -83,7 +83,7 @@ upgrade_keeps_a_deleted_configuration_deleted() {
     need test ! -e $config
 }
 
-only_a_release_with_planned_restarts_gets_their_signal() {
+upgrade_is_a_planned_restart() {
     install_first_release
     quiet_dpkg --unpack praetor_1_all.deb
     # Another package does this in the same run of apt.
@@ -91,7 +91,7 @@ only_a_release_with_planned_restarts_gets_their_signal() {
     quiet_dpkg --configure praetor
     need test "$(cat /run/loaded-signal)" = SIGALRM
     quiet_dpkg --install praetor_2_all.deb
-    need test "$(xargs </run/restart-signals)" = 'SIGTERM SIGALRM'
+    need test "$(xargs </run/restart-signals)" = 'SIGALRM SIGALRM'
 }
 
 policy_can_forbid_the_restart() {

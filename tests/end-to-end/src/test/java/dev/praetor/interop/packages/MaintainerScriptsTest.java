@@ -23,7 +23,7 @@ final class MaintainerScriptsTest {
                 "upgrade_keeps_the_original_configuration",
                 "upgrade_keeps_an_edited_configuration",
                 "upgrade_keeps_a_deleted_configuration_deleted",
-                "only_a_release_with_planned_restarts_gets_their_signal",
+                "upgrade_is_a_planned_restart",
                 "policy_can_forbid_the_restart",
                 "only_purge_disables_the_service",
                 "purge_keeps_backups_and_their_owner"
