@@ -101,7 +101,8 @@ final class Witness {
     /** @param results the instances of each result that this witness is for */
     Witness(KnownInstances state, List<List<CheckServiceNode>> results) {
         List<CheckServiceNode> earlier = results.stream().flatMap(List::stream).toList();
-        smallestGroup = results.stream().mapToLong(Witness::smallestGroupOf).min().orElse(0);
+        smallestGroup =
+                results.stream().mapToLong(Witness::smallestGroupOf).min().orElse(0);
         instances = state.instanceSet();
         index = state.index();
         bytes = HeapSize.of(instances);
