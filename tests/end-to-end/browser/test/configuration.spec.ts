@@ -123,8 +123,8 @@ test('a bad change shows its syntax error and its rejection, and is undone', asy
 
     await page.getByRole('link', { name: 'History' }).last().click();
     await expect(records(page)).toHaveText([
-        /updated.*rollback · you/,
-        /updated.*you/,
+        /updated.*rollback · developer/,
+        /updated.*developer/,
         /created.*Initial Management Token/,
     ]);
 });
