@@ -94,7 +94,8 @@ class RequestMemoryTest {
             String key = "{\"KV\":{\"Verb\":\"set\",\"Key\":\"k\",\"Value\":\"" + "A".repeat(4_000) + "\"}}";
             assertThat(sendTransaction(address, key, 128)).contains("reached the servers");
             assertThat(sendTransaction(address, key, 129)).contains("too many operations");
-            assertThat(sendTransaction(address, "?batch", key, 129)).contains("too many operations");
+            assertThat(sendTransaction(address, "?batch", key, 129))
+                    .contains("too many operations", "only the key verbs");
             for (String verb : new String[] {"cas", "delete-cas", "check-index"}) {
                 String conditional = "{\"KV\":{\"Verb\":\"" + verb + "\",\"Key\":\"k\"}}";
                 assertThat(sendTransaction(address, conditional, 129)).contains("too many operations");

@@ -101,7 +101,7 @@ public final class ExplainAccess implements ServiceMethod<ExplainAccessRequest, 
                     "This is an agent recovery token. Its permissions are fixed.");
         }
         AccessExplainer explainer = explainer(state, token);
-        return check -> AccessReason.of(explainer.explain(check), anonymous);
+        return check -> AccessReason.of(check.resource(), explainer.explain(check), anonymous);
     }
 
     private Function<AccessCheck, AccessReason> forOtherToken(ExplainAccessRequest request, StateSnapshot state) {
@@ -113,7 +113,7 @@ public final class ExplainAccess implements ServiceMethod<ExplainAccessRequest, 
             return _ -> AccessReason.fixed(false, "The token has expired.");
         }
         AccessExplainer explainer = explainer(state, token);
-        return check -> AccessReason.of(explainer.explain(check), false);
+        return check -> AccessReason.of(check.resource(), explainer.explain(check), false);
     }
 
     /**

@@ -74,8 +74,11 @@ public final class TransactionEndpoint implements Handler {
         boolean isBatch = request.parameters().has("batch") && decoded.stream().allMatch(TransactionEndpoint::isKeyCas);
         int most = isBatch ? BatchLimits.MAX_KEYS : MAX_OPERATIONS;
         if (decoded.size() > most) {
+            String hint = request.parameters().has("batch") && !isBatch
+                    ? ". A batch may contain only the key verbs cas, delete-cas and check-index"
+                    : "";
             throw new HttpError(
-                    413, "Transaction contains too many operations (" + decoded.size() + " > " + most + ")");
+                    413, "Transaction contains too many operations (" + decoded.size() + " > " + most + ")" + hint);
         }
         // Only catalog objects expand when they are decoded. Keys count with the size of the body, as in a KV write:
         // the estimate is four times that, and would reject parallel transactions that fit into the heap.
